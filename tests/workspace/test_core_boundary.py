@@ -30,6 +30,8 @@ OTHER_MEANINGS = {
     ("model/claims/static_addresses.py", "vlan"): "the attribute",
     ("model/claims/unenforced.py", "vlan"): "the common parameter",
     ("plugins/importing.py", "vlan"): "the common parameter",
+    ("reload/fragments/fragment.py", "vlan"): "the common parameter",
+    ("reload/fragments/placement.py", "vlan"): "the common parameter",
 }
 """Where a plugin's name stands for something else, by module and name."""
 
@@ -37,10 +39,10 @@ FOR_GENERATED_FRAGMENTS = {
     ("model/allocations/safeguards.py", KIT_MODULE_FOR_MULTUS),
     ("model/allocations/shared_links.py", KIT_MODULE_FOR_MULTUS),
     ("plugins/blocked.py", "Multus"),
+    ("reconcile/report.py", KIT_MODULE_FOR_MULTUS),
     ("reload/fragments/fragment.py", KIT_MODULE_FOR_MULTUS),
     ("reload/fragments/placement.py", KIT_MODULE_FOR_MULTUS),
     ("reload/fragments/placement.py", "Multus"),
-    ("reload/fragments/rivals.py", KIT_MODULE_FOR_MULTUS),
 }
 """The exception: the agent knows the devices of generated ConfigFragments. It keeps other classes from them, decides
 between rival Networks, and gives the link of a Network its defaults."""

@@ -193,6 +193,8 @@ class NetworkSummary:
     """How many nodes offer it; None to count those of ``devices``."""
     selected_nodes: int | None = None
     """How many nodes are meant to offer it; None if that is unknown."""
+    device_class: str = ""
+    """The class of all its claims, if other networks may share the ``devices``. Their links then do not count."""
 
 
 type StatusExplainer = Callable[[ExplainStatus], Iterable[NetworkSummary | Problem | Cause]]

@@ -13,6 +13,9 @@ def network(**spec):
     return translate({"metadata": {"name": "lan"}, "spec": {"type": "macvlan", "parent": "eth1"} | spec}, "d").links[0]
 
 
+FRAGMENT = network().fragment["metadata"]["name"]
+
+
 def offer(node="a", **fields):
     return Offer(node=node, entry="", device="link", **{"is_shared": True, "parent_mtu": 1500} | fields)
 
@@ -61,7 +64,7 @@ def test_only_nodes_with_a_healthy_device_that_fits_the_mtu_count():
         (
             {},
             [offer()],
-            reports(withheld={"network.lan": Problem(reason="Conflict", message="network san has its addresses")}),
+            reports(withheld={FRAGMENT: Problem(reason="Conflict", message="network san has its addresses")}),
             "NotOffered",
             "network san has its addresses",
         ),

@@ -100,6 +100,32 @@ def test_networks_share_the_vfs_of_a_pf_unless_their_nodes_differ():
 
 
 @pytest.mark.parametrize(
+    ("spec", "is_shared"),
+    [
+        ({}, True),
+        ({"type": "ipvlan"}, True),
+        ({"type": "bridge", "entry": {"create": True}}, True),
+        ({"parent": "", "selectors": [{"defaultRoute": True}]}, True),
+        ({"entry": {"mode": "private"}, "allowed": {"mac": {}}, "nodeSelector": {"matchLabels": {"rack": "a"}}}, True),
+        ({"type": "vlan"}, False),
+        ({"entry": {"count": 8}}, False),
+        ({"entry": {"bandwidth": "1G"}}, False),
+        ({"entry": {"vlans": ["1-4094"]}}, False),
+        ({"entry": {"shared": False}}, False),
+        ({"allowed": {"vlan": {}}}, False),
+        ({"type": "bridge", "allowed": {"vlanTrunk": {}}}, False),
+        ({"type": "bridge", "parameters": {"vlanTrunk": [9]}}, False),
+    ],
+)
+def test_vlans_of_one_parent_share_a_device_unless_it_has_limits_of_its_own(spec, is_shared):
+    red, blue = LAN | spec | {"vlan": 7}, LAN | spec | {"vlan": 8}
+    assert (entries(red, "red") == entries(blue, "blue")) == is_shared
+    if is_shared:
+        assert (parameters(red)["vlan"], parameters(red)["locked"]) == (7, ["*"])
+        assert objects(red)["ConfigFragment"]["metadata"]["name"] != objects(blue)["ConfigFragment"]["metadata"]["name"]
+
+
+@pytest.mark.parametrize(
     ("edit", "is_new"),
     [({"vlan": 7}, True), ({"parent": "eth2"}, True), ({"mtu": 1400}, False), ({"namespaces": ["a"]}, False)],
 )

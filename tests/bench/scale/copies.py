@@ -4,7 +4,7 @@ import ipaddress
 import json
 import re
 import uuid
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 
 from tests.cluster.harness.api import Api, Object
 from tests.cluster.harness.nodes import files
@@ -41,14 +41,19 @@ def node_name(number: int) -> str:
 
 
 class NodeCopier:
-    """The objects of the only node, as they are when this is created."""
+    """The objects of the only node, as they are when this is created.
 
-    def __init__(self, api: Api) -> None:
+    ``words(number)`` returns further strings that differ between nodes, by role. The original has those of 0.
+    """
+
+    def __init__(self, api: Api, words: Callable[[int], Mapping[str, str]] = lambda _: {}) -> None:
         (node,), (report,), slices = (read(api, api.path(kind)) for kind in ("Node", "NodeReport", "ResourceSlice"))
         report["status"]["validSeconds"] = _DAY  # no agent renews the copies
-        self._original = Original([node, report, *slices], {"name": files.NODE, "address": files.ADDRESS})
+        self._words = words
+        self._original = Original([node, report, *slices], {"name": files.NODE, "address": files.ADDRESS, **words(0)})
 
     def copy(self, numbers: Iterable[int]) -> Iterator[Object]:
         """Yield the objects of a node like it for each number."""
         for number in numbers:
-            yield from self._original.copy({"name": node_name(number), "address": str(_NODE_NETWORK[number + 1])})
+            words = {"name": node_name(number), "address": str(_NODE_NETWORK[number + 1]), **self._words(number)}
+            yield from self._original.copy(words)

@@ -1,10 +1,11 @@
 """The Networks of the shape ``networks``, their generated objects, and copies of a running pod on them."""
 
+import functools
 import ipaddress
 import itertools
 import re
 import uuid
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from dragoman_addresses.pool.blocks import HOLDER_LABEL, SEGMENT_LABEL, holder_label, segment_label
@@ -21,6 +22,9 @@ from tests.cluster.harness.driver.agent import DRIVER
 from tests.cluster.harness.nodes import files
 
 PARENT, ORIGINAL = "bond0", "original-pod"
+RACK_LABEL = "example.com/rack"
+RACKS = [f"rack-{letter}" for letter in "abcdefgh"]
+"""The groups of nodes. Each has its own range, and two have the same parent. The real node is in the first."""
 _FIRST_VLAN = 100
 
 
@@ -30,11 +34,12 @@ class Network:
 
     number: int
     subnet: ipaddress.IPv4Network
+    has_groups: bool
 
     @classmethod
-    def all(cls, count: int) -> list[Network]:
+    def all(cls, count: int, *, with_groups: bool) -> list[Network]:
         subnets = ipaddress.IPv4Network("100.64.0.0/10").subnets(prefixlen_diff=max(6, count.bit_length()))
-        return list(map(cls, range(count), subnets, strict=False))
+        return [cls(number, next(subnets), has_groups=with_groups and number > 0) for number in range(count)]
 
     @property
     def vlan(self) -> int:
@@ -44,8 +49,20 @@ class Network:
     def name(self) -> str:
         return f"vlan{self.vlan}"
 
+    def range_on(self, node: int) -> ipaddress.IPv4Network:
+        """Return the range of the copied node with this number."""
+        if not self.has_groups:
+            return self.subnet
+        return list(self.subnet.subnets(prefixlen_diff=(len(RACKS) - 1).bit_length()))[node % len(RACKS)]
+
     def manifest(self) -> Object:
         spec = {"type": "macvlan", "parent": PARENT, "ranges": [str(self.subnet)]}
+        if self.has_groups:
+            groups = [
+                {"values": [rack], "parent": f"bond{_parent_of(node)}", "ranges": [str(self.range_on(node))]}
+                for node, rack in enumerate(RACKS)
+            ]
+            spec = {"type": "macvlan", "groupBy": RACK_LABEL, "groups": groups}
         head = {"apiVersion": generated.API_VERSION, "kind": "Network", "metadata": {"name": self.name}}
         return head | {"spec": spec | ({"vlan": self.vlan} if self.number else {})}
 
@@ -78,16 +95,35 @@ def stored(site: Site, networks: Sequence[Network], like: Network) -> Iterator[O
             continue
         yield body | {"status": real["status"]}
         translation, nothing = translate(body, DRIVER), Stored(network.name, {})
-        wanted = _edits._annotated(body, translation, nothing, _precedence.rank(body, translation, nothing), set())
+        ranks = [_precedence.rank(body, link, nothing) for link in translation.links]
+        wanted = _edits._annotated(body, translation, nothing, ranks, set())
         for (kind, _), manifest in wanted.items():
             is_pool = kind == "AddressPool"
             yield as_stored(generated.with_digest(manifest) | {"status": real_pool["status"]} if is_pool else manifest)
 
 
-def entries(site: Site) -> dict[str, str]:
-    """Return the entry that each Network's class selects."""
+def entries(site: Site) -> dict[str, list[str]]:
+    """Return the entries that each Network's class selects, in the order of their parents."""
     selectors = {body["metadata"]["name"]: str(body["spec"].get("selectors")) for body in site.api.list("DeviceClass")}
-    return {name: found[1] for name, text in selectors.items() if (found := re.search(r'== "(network-.+?)"', text))}
+    selected = {name: re.findall(r'"(network-[-a-z0-9]+-[0-9a-f]{10})"', text) for name, text in selectors.items()}
+    # The chart's classes name no entry.
+    return {name: names for name, names in selected.items() if names}
+
+
+def node_copier(site: Site, network: Network) -> copies.NodeCopier:
+    """Return a copier that puts the nodes into the racks in turn, with the device that ``network`` has there."""
+    selected = entries(site)
+    return copies.NodeCopier(
+        site.api, lambda node: {"rack": RACKS[node % len(RACKS)], "entry": _entry_on(selected, network, node)}
+    )
+
+
+def _parent_of(node: int) -> int:
+    return node % len(RACKS) // 2
+
+
+def _entry_on(selected: Mapping[str, Sequence[str]], network: Network, node: int) -> str:
+    return selected[network.name][_parent_of(node) if network.has_groups else 0]
 
 
 class PodCopier:
@@ -110,7 +146,7 @@ class PodCopier:
             "cidr": block["spec"]["cidr"],
             "holder": labels[HOLDER_LABEL],
             "segment": f'"{labels[SEGMENT_LABEL]}"',
-            "entry": self._entries[first.name],
+            "entry": self._entries[first.name][0],
             "network": first.name,
             "parameters": '"keepClusterRoutes": true',
         }
@@ -118,12 +154,10 @@ class PodCopier:
 
     def copy(self, pods: int, networks: Sequence[Network], nodes: int) -> Iterator[Object]:
         """Yield the objects of so many pods, spread evenly over these Networks and over the copied nodes."""
-        free = {
-            network: itertools.islice(network.subnet.subnets(new_prefix=self._block_prefix), 1, None)
-            for network in networks
-        }
+        free = functools.cache(lambda subnet: itertools.islice(subnet.subnets(new_prefix=self._block_prefix), 1, None))
         for number, network in zip(range(pods), itertools.cycle(networks), strict=False):
-            node, block = copies.node_name(number * nodes // pods), next(free[network])
+            position = number * nodes // pods
+            node, block = copies.node_name(position), next(free(network.range_on(position)))
             yield from self._original.copy(
                 {
                     "pod": f"pod-{number}x",  # a name that ends in a number may be a StatefulSet's
@@ -135,7 +169,7 @@ class PodCopier:
                     "cidr": str(block),
                     "holder": holder_label(DRIVER, node),
                     "segment": f'"{segment_label(ipset.parse(str(block)).start)}"',
-                    "entry": self._entries[network.name],
+                    "entry": _entry_on(self._entries, network, position),
                     "network": network.name,
                     "parameters": f'"keepClusterRoutes": true, "vlan": {network.vlan}',
                 }

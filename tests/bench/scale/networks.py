@@ -1,15 +1,19 @@
-"""A cluster with many VLAN Networks on one parent, which pods join by a limit or by a claim."""
+"""A cluster with many VLAN Networks on one parent, which pods join by a limit or by a claim.
+
+With groups, each Network has a range for each of eight racks, and one of four parents.
+"""
 
 import itertools
 import time
 from collections.abc import Callable, Sequence
 
 from tests.bench.process import precise_cpu_seconds
-from tests.bench.scale import copies, network_copies, probes, store
-from tests.bench.scale.network_copies import ORIGINAL, PARENT, Network, PodCopier
+from tests.bench.scale import network_copies, probes, store
+from tests.bench.scale.network_copies import ORIGINAL, PARENT, RACK_LABEL, RACKS, Network, PodCopier
 from tests.bench.scale.results import Record
 from tests.bench.scale.site import SCHEDULER, TIMEOUT, Site
 from tests.cluster.harness import objects
+from tests.cluster.harness.nodes import files
 from tests.cluster.harness.waiting import until
 
 _MEASURED_PAIRS = 10
@@ -18,15 +22,15 @@ _QUIET_SECONDS, _QUIET_CPU = 3, 0.3
 """Counts in the statuses are written a few a second, for minutes. That takes less CPU time than this."""
 
 
-def measure(site: Site, record: Record, *, nodes: int, pods: int, count: int) -> None:
-    networks = Network.all(count)
+def measure(site: Site, record: Record, *, nodes: int, pods: int, count: int, with_groups: bool = False) -> None:
+    networks = Network.all(count, with_groups=with_groups)
     site.install({})
     _set_up_real_node(site, networks)
     record("size", {"nodes": nodes, "networks": count, "pods": pods, "devices on a node": len(site.devices())})
 
     with_pods = _spread(networks[1:], min(count - 1, _NETWORKS_WITH_PODS))
     other_pods = PodCopier(site, networks[0]).copy(pods - 1, with_pods, nodes - 1)
-    other_nodes = copies.NodeCopier(site.api).copy(range(nodes - 1))
+    other_nodes = network_copies.node_copier(site, networks[1]).copy(range(nodes - 1))
     # The scheduler stops at the first device that fits, so the Networks come from all over the list.
     warm_up, *pairs = (_create_pair(site, *each) for each in enumerate(_spread(networks[1:], 1 + _MEASURED_PAIRS)))
     site.grow(itertools.chain(other_nodes, other_pods))
@@ -49,6 +53,7 @@ def measure(site: Site, record: Record, *, nodes: int, pods: int, count: int) ->
 def _set_up_real_node(site: Site, networks: Sequence[Network]) -> None:
     """Run a pod on the first Network, and have the node offer all of them."""
     site.node.ip(f"link add {PARENT} up type {site.node.link_kind()}")
+    site.api.patch("Node", files.NODE, {"metadata": {"labels": {RACK_LABEL: RACKS[0]}}})
     site.start("controller", "agent")
     first, second, *others = networks
     for manifest in (first.manifest(), second.manifest(), first.pod_with_limit(ORIGINAL)):
@@ -72,7 +77,7 @@ def _set_up_real_node(site: Site, networks: Sequence[Network]) -> None:
     def is_offered() -> bool:
         wanted = network_copies.entries(site)
         offered = {device["attributes"].get("entry", {}).get("string") for device in site.devices()}
-        return len(wanted) == len(networks) and set(wanted.values()) == offered - {None}
+        return len(wanted) == len(networks) and {names[0] for names in wanted.values()} == offered - {None}
 
     _until(lambda: _is_quiet(site) and is_offered(), "the node offers all Networks")
 

@@ -21,6 +21,9 @@ MEDIAN, MEAN = "ms of CPU (median)", "ms of CPU (mean)"
 LOAD = "load average"
 OTHER_RELEASE = "networks-300-other"
 """The run of another checkout."""
+WITH_GROUPS = "networks-300-groups"
+"""The run whose Networks have groups of nodes."""
+_NETWORK_RUNS = ("networks-3", "networks-300", "networks-3000", WITH_GROUPS, OTHER_RELEASE)
 _PLAIN, _CLAIM, _LIMIT = "plain pod", "pod with a claim", "pod with a limit"
 
 
@@ -55,6 +58,11 @@ def _among(count: int, step: str) -> Target:
     return Target(name, 1.5, MEDIAN, (f"networks-{count}", step), ("networks-3", step))
 
 
+def _with_groups(step: str) -> Target:
+    name = f"scheduler CPU for a {step} with groups of nodes, against without"
+    return Target(name, 1.5, MEDIAN, (WITH_GROUPS, step), ("networks-300", step))
+
+
 def _against_other(name: str, goal: float, unit: str, step: str) -> Target:
     """The goals are for a comparison with 0.1.8 on 500 nodes."""
     return Target(f"{name}, against the other release", goal, unit, ("networks-300", step), (OTHER_RELEASE, step))
@@ -62,8 +70,9 @@ def _against_other(name: str, goal: float, unit: str, step: str) -> Target:
 
 TARGETS = [
     # The median, because one garbage collection costs as much as many pods.
-    *(target for run in ("networks-3", "networks-300", "networks-3000", OTHER_RELEASE) for target in _of_networks(run)),
+    *(target for run in _NETWORK_RUNS for target in _of_networks(run)),
     *(_among(count, step) for count in (300, 3000) for step in (_CLAIM, _LIMIT)),
+    *map(_with_groups, (_CLAIM, _LIMIT)),
     _against_other(f"scheduler CPU for a {_CLAIM}", 0.06, MEDIAN, _CLAIM),
     _against_other(f"scheduler CPU for a {_LIMIT}", 0.09, MEDIAN, _LIMIT),
     _against_other("memory of the scheduler", 0.29, PEAK, _LIMIT),

@@ -89,3 +89,28 @@ def test_a_macvlan_link_in_a_vlan_and_a_vlan_link_send_tagged_packets(site):
     assert parent in site.on_host("ls /sys/class/net").split()
     site.delete_pods()
     site.until(lambda: parent not in site.on_host("ls /sys/class/net").split(), "the node's VLAN interface is gone")
+
+
+def test_vlan_networks_that_share_a_device_carry_packets_and_stay_apart(site):
+    # Both have the same subnet, so only the VLAN can keep a pod from the other Network's.
+    subnet = f"198.18.{RED}"
+    red, green = network("red", RED), network("green", GREEN, addressPool={"network": "green"})
+    red["spec"] |= {"type": "macvlan", "parent": "virt1", "ranges": [f"{subnet}.10-{subnet}.99/24"]}
+    green["spec"] |= {"type": "macvlan", "parent": "virt1", "ranges": [f"{subnet}.100-{subnet}.199/24"], "gateways": []}
+    site.apply_networks(red)
+    devices = set(site.published())
+    add_router(site, "virt0", RED)
+
+    site.apply(green, *(joined(f"{name}-{number}", name) for name in ("red", "green") for number in (1, 2)))
+    site.running("red-1", "red-2", "green-1", "green-2")
+    results = [claim["status"]["allocation"]["devices"]["results"] for claim in site.api.list("ResourceClaim")]
+    assert (len(results), len({result["device"] for (result,) in results})) == (4, 1)
+    assert set(site.published()) == devices
+    assert not [event for event in site.api.list("Event") if "does not serve DeviceClass green" in event["message"]]
+
+    second = {name: address(site.link(name, f"{name}-2")) for name in ("red", "green")}
+    site.ping("red-1", router(RED))  # across the wire, with its tag
+    site.ping("red-1", second["red"])
+    site.ping("green-1", second["green"])
+    for pod, other in (("red-1", second["green"]), ("green-1", second["red"]), ("green-1", router(RED))):
+        assert site.sh(pod, f"ping -c 3 -W 2 {other} >/dev/null && echo reached || echo apart").strip() == "apart"

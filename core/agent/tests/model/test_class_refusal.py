@@ -2,7 +2,7 @@
 
 import pytest
 
-from dragoman.model.allocations.plan import Known, UnusableClaim, plan_claim
+from dragoman.model.allocations.plan import ClassRefusal, Known, UnusableClaim, plan_claim
 from dragoman.model.claims.claim import AllocationResult, Claim, StatusEntry
 from dragoman.model.claims.parameters import Kind
 from dragoman_hookspecs import Device
@@ -14,7 +14,7 @@ RESERVED = Known(
     kind=Kind(type="macvlan", applies=frozenset()),
     distribution="",
     version="",
-    class_refusal=lambda _: "it is reserved",
+    class_refusal=lambda _: ClassRefusal("it is reserved"),
 )
 
 

@@ -12,7 +12,8 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import ClassVar, Final
 
-from dragoman_hookspecs import JsonObject
+from dragoman_hookspecs import Device, JsonObject
+from dragoman_kit import entries
 from dragoman_kit.json_access import text_at
 
 __all__ = [
@@ -23,17 +24,19 @@ __all__ = [
     "NUMA_TOKEN_PREFIX",
     "RIVALS_ANNOTATION",
     "STATUS_ANNOTATION",
+    "VLAN_ANNOTATION",
     "DefinitionEntry",
     "NetworkState",
     "NetworkStatus",
     "VfCount",
     "addressed_nics_entry",
     "is_hardware_entry",
+    "may_serve_several",
     "network_fragment_name",
     "network_of",
     "network_of_fragment",
     "numa_token",
-    "withheld_key",
+    "shares_vlans",
 ]
 
 STATUS_ANNOTATION: Final = "multus.dragoman.dev/status"
@@ -49,6 +52,8 @@ NAMESPACES_ANNOTATION: Final = "network.dragoman.dev/namespaces"
 The controller sets it if it can remove a namespace neither from the class nor from the pool."""
 RIVALS_ANNOTATION: Final = "network.dragoman.dev/rivals"
 """On a Network's fragment: the Networks that assign the same addresses in its VLAN, separated by commas."""
+VLAN_ANNOTATION: Final = "network.dragoman.dev/vlan"
+"""On a Network's fragment whose entry has shared VLANs: the only one of them that the Network uses."""
 NETWORK_ENTRY: Final = re.compile("network-.+-[0-9a-f]{10}")
 """Matches the whole attribute ``entry`` of Networks' devices. The chart's classes avoid them by the same pattern."""
 HOST_ADDRESS: Final = "hostAddress"
@@ -62,6 +67,17 @@ def is_hardware_entry(entry: str, network_type: str) -> bool:
     ``NETWORK_ENTRY`` alone would also match the VFs of an extended resource with a name such as ``network_a``.
     """
     return entry.startswith(f"network-{network_type}-") and NETWORK_ENTRY.fullmatch(entry) is not None
+
+
+def shares_vlans(device: Device) -> bool:
+    """Return whether the device is the one that the VLAN Networks of its parent share."""
+    return entries.has_shared_vlans(device) and bool(NETWORK_ENTRY.fullmatch(str(device.attributes[entries.ATTRIBUTE])))
+
+
+def may_serve_several(device: Device) -> bool:
+    """Return whether further Networks can join the device, which the scheduler then allocates at once."""
+    entry = str(device.attributes.get(entries.ATTRIBUTE, ""))
+    return shares_vlans(device) or is_hardware_entry(entry, "sriov") or is_hardware_entry(entry, "netdev")
 
 
 def addressed_nics_entry(entry: str) -> str:
@@ -81,11 +97,6 @@ def network_of_fragment(name: str) -> str:
     """Return the Network in a name that ``network_fragment_name`` has returned, or ""."""
     named = _NETWORK_FRAGMENT.fullmatch(name)
     return named[1] if named else ""
-
-
-def withheld_key(network: str) -> str:
-    """Return the key among a node's withheld entries that means: it refuses this Network, even if it has the device."""
-    return f"network.{network}"
 
 
 def network_of(device_class: str, status_data: JsonObject) -> str:

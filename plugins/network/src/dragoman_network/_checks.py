@@ -30,8 +30,9 @@ from dragoman_kit.offers import Wanted
 from dragoman_kit.schema import dotted, unknown_key
 from dragoman_kit.wording import similar_names
 from dragoman_network import _needs, _paths, _safeguard_check, _surroundings, _upgrade_check
+from dragoman_network._in_force import entries_in_force
 from dragoman_network.spec import KIND
-from dragoman_network.translate import translate
+from dragoman_network.translate import translate, translate_as_selected
 
 _OBJECT_KEYS: Final = ("apiVersion", "kind", "metadata", "spec", "status")
 _LIMIT_DOMAIN: Final = "deviceclass.resource.kubernetes.io"
@@ -73,10 +74,12 @@ def _generate(body: JsonObject, driver: str) -> list[GeneratedObject]:
     ]
 
 
-def _wanted(networks: Sequence[JsonObject], _objects: ObjectReader, driver: str) -> Iterator[list[Wanted]]:
+def _wanted(networks: Sequence[JsonObject], objects: ObjectReader, driver: str) -> Iterator[list[Wanted]]:
+    selected = entries_in_force(objects, driver)
     for body in networks:
         try:
-            yield [_needs.of_link(link) for link in translate(body, driver).links]
+            network = translate_as_selected(body, driver, selected[text_at(body, "metadata", "name")])
+            yield [_needs.of_link(link) for link in network.links]
         except InvalidConfig:
             yield []  # The generator reports that.
 

@@ -78,7 +78,7 @@ class Counts:
 
     def postpone(self, body: JsonObject, verdict: Verdict) -> bool:
         """If the Network stays ready, have its counts written in their turn, and return True."""
-        if not (verdict.reason == READY and _is_shown_ready(body)):
+        if not (verdict.reason == READY and is_shown_ready(body)):
             return False
         self._lagging[body["metadata"]["name"]] = None
         self._write_soon()
@@ -102,7 +102,7 @@ class Counts:
     def _check_entry(self, entry: str) -> None:
         for network in self._by_entry.get(entry):
             body = self._watches.networks.first(network.name)
-            if not (body and _is_shown_ready(body) and self.postpone(body, self.coverage.of(network).verdict)):
+            if not (body and is_shown_ready(body) and self.postpone(body, self.coverage.of(network).verdict)):
                 self._reconcile(network.name)
 
     def _write_soon(self) -> None:
@@ -124,13 +124,13 @@ class Counts:
     def _refresh(self, name: str) -> bool:
         # A Network that fails one of these tests is about to be reconciled.
         body, network = self._watches.networks.first(name), self._networks.get(name)
-        if not (body and network and _is_shown_ready(body)):
+        if not (body and network and is_shown_ready(body)):
             return False
         availability = self.of(network)
         return availability.verdict.reason == READY and self._write(body, availability)
 
 
-def _is_shown_ready(network: JsonObject) -> bool:
+def is_shown_ready(network: JsonObject) -> bool:
     """Return whether the stored status says that the present spec is ready."""
     is_current = object_at(network, "status").get("observedGeneration") == network["metadata"].get("generation", 0)
     reasons = [condition.get("reason") for condition in objects_at(network, "status", "conditions")]

@@ -91,6 +91,7 @@ class Coverage:
         for suffix, meaning, counts in (
             ("nodes", "Nodes on which a pod can get a device.", (tally.usable for _, tally in tallies)),
             ("selected_nodes", "Nodes with an agent that nodeSelector matches.", (tally.total for _, tally in tallies)),
+            ("links", "Links that pods have in the Network.", (self._links(name) for name, _ in tallies)),
             (
                 "lost_nodes",
                 "Ready nodes that have stopped offering the Network.",
@@ -101,6 +102,10 @@ class Coverage:
             for (name, _), count in zip(tallies, counts, strict=True):
                 gauge.add_metric([name], count)
             yield gauge
+
+    def _links(self, name: str) -> int:
+        devices = (device for claim in self._watches.claims.get(name) for device in claim.devices)
+        return sum(device.has_link and device.device_class == name for device in devices)
 
     def _read_nodes(self) -> Nodes:
         labels = {node.name: node.labels for node in self._watches.nodes.get(None)}

@@ -13,6 +13,7 @@ from dragoman_kit import entries
 from dragoman_kit.claims import device_classes, reported_devices
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.offers import Survey
+from dragoman_kit.controllers import ClaimedDevice
 from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
@@ -22,7 +23,7 @@ from dragoman_network import _needs
 from dragoman_network._in_force import versions_in_force
 from dragoman_network._status import in_own_words
 from dragoman_network._stored import Stored, by_key
-from dragoman_network.translate import Translation, translate
+from dragoman_network.translate import Translation, translate_as_selected
 
 
 def describe(request: ExplainNetwork) -> Iterator[Section]:
@@ -35,7 +36,7 @@ def describe(request: ExplainNetwork) -> Iterator[Section]:
 
     written = None
     with contextlib.suppress(InvalidConfig):
-        written = translate(request.network, request.driver)
+        written = translate_as_selected(request.network, request.driver, stored.entries)
     # A user who may not read fragments still gets an answer if the class selects the written version's entries.
     if written and set(written.entries) == set(stored.entries):
         needs = _needs.in_force(stored) or [_needs.of_link(link).need for link in written.links]
@@ -106,29 +107,31 @@ def _free(request: ExplainNetwork, survey: Survey, needs: Sequence[Need], stored
     if "free" in (pool := object_at(stored.pool, "status")):
         rows.append({"resource": "addresses", "free": pool["free"], "total": pool.get("size")})
     if not _unknown(request, "free", kinds.RESOURCE_SLICES, kinds.RESOURCE_CLAIMS):
-        free, total = _links(request, {(offer.node, offer.entry) for need in needs for offer in survey.usable(need)})
-        rows.append({"resource": "links", "free": free, "total": total})
+        free = _free_links(request, {(offer.node, offer.entry) for need in needs for offer in survey.usable(need)})
+        # The links of other Networks on the same devices do not count.
+        claims = request.objects.list(kinds.RESOURCE_CLAIMS) or ()
+        devices = (device for claim in claims for device in ClaimedDevice.all_in(claim, request.driver))
+        own = sum(device.device_class == stored.name for device in devices)
+        rows.append({"resource": "links", "free": free, "total": free + own})
     counts = ", ".join(f"{row['free']} of {row['total']} {row['resource']}" for row in rows)
     return Section(key="free", summary=counts or "unknown")
 
 
-def _links(request: ExplainNetwork, usable: Set[tuple[str, str]]) -> tuple[int, int]:
-    """Count the links that the devices of these pairs of node and entry can still give, and those in all."""
+def _free_links(request: ExplainNetwork, usable: Set[tuple[str, str]]) -> int:
+    """Count the links that the devices of these pairs of node and entry can still give."""
     taken = Counter(
         (text_at(result, "pool"), text_at(result, "device"))
         for claim in request.objects.list(kinds.RESOURCE_CLAIMS) or ()
         for result in objects_at(claim, "status", "allocation", "devices", "results")
         if result.get("driver") == request.driver and not result.get("adminAccess")
     )
-    free = total = 0
+    free = 0
     for body in request.objects.list(kinds.RESOURCE_SLICES) or ():
         node = text_at(body, "spec", "nodeName")
         for device in objects_at(body, "spec", "devices") if text_at(body, "spec", "driver") == request.driver else ():
             if (node, text_at(device, "attributes", entries.ATTRIBUTE, "string")) in usable:
-                size = _size(device)
-                total += size
-                free += max(0, size - taken[node, text_at(device, "name")])
-    return free, total
+                free += max(0, _size(device) - taken[node, text_at(device, "name")])
+    return free
 
 
 def _size(device: JsonObject) -> int:

@@ -17,7 +17,7 @@ from dragoman_kit.wording import similar_names, some
 from dragoman_network import _needs
 from dragoman_network._status import PROGRESSING, READY, remarks
 from dragoman_network._stored import Stored
-from dragoman_network.translate import DRIVER_LABEL, Translation, translate
+from dragoman_network.translate import DRIVER_LABEL, Translation, translate_as_selected
 
 _LIMIT_PREFIX: Final = "deviceclass.resource.kubernetes.io/"
 _STOPS_ALLOCATION: Final = (PROGRESSING, "NotOffered", "Unhealthy", "MtuTooLarge", "FeatureGateOff")
@@ -45,16 +45,16 @@ def explain(request: ExplainSubject) -> Iterator[Cause | Origin | Fact]:
         if request.stuck and (networks := request.objects.list(NETWORKS)) is not None:
             by_name = {body["metadata"]["name"]: body for body in networks}
             if name in by_name:
-                yield from _of_network(request, by_name[name], has_class=name in classes, is_waiting=name in waiting)
+                yield from _of_network(request, by_name[name], classes.get(name), is_waiting=name in waiting)
             elif name in waiting and name not in classes:
                 yield from _missing(name, by_name, classes, is_limit=name in limits)
 
 
 def _of_network(
-    request: ExplainSubject, body: JsonObject, *, has_class: bool, is_waiting: bool
+    request: ExplainSubject, body: JsonObject, device_class: JsonObject | None, *, is_waiting: bool
 ) -> Iterator[Cause | Fact]:
     """Yield what a Network has to do with a stuck subject. ``is_waiting``: the subject has no device of it yet."""
-    name = body["metadata"]["name"]
+    name, has_class = body["metadata"]["name"], device_class is not None
     ready = next((each for each in objects_at(body, "status", "conditions") if each.get("type") == READY), {})
     reason = text_at(ready, "reason")
     if not reason and not has_class and is_waiting:
@@ -81,7 +81,8 @@ def _of_network(
         yield Fact(text=text)
 
     try:
-        network = translate(body, request.driver)
+        selected = Stored(name, {("DeviceClass", name): device_class} if device_class else {}).entries
+        network = translate_as_selected(body, request.driver, selected)
     except InvalidConfig:
         return  # its class is from an earlier version, which is unknown
     yield from _of_subject(request.subject, network)

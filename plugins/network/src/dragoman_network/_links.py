@@ -13,7 +13,7 @@ from dragoman_hookspecs import JsonObject
 from dragoman_kit import generated, schema
 from dragoman_kit.labels import LabelRequirement, LabelSelector
 from dragoman_kit.link_names import split_vlan_link
-from dragoman_kit.networks import network_fragment_name
+from dragoman_kit.networks import VLAN_ANNOTATION, network_fragment_name
 from dragoman_kit.wording import some
 from dragoman_network import _entries
 from dragoman_network.spec import NetworkSpec
@@ -50,9 +50,12 @@ class Link:
         return f"where {self.nodes.key} is {'not ' if self.nodes.operator == 'NotIn' else ''}{some(self.nodes.values)}"
 
 
-def build(name: str, spec: NetworkSpec) -> tuple[Link, ...]:
+def build(name: str, spec: NetworkSpec, *, may_share: bool) -> tuple[Link, ...]:
     """Return the links of the Network with this name. The one with the Network's own parent comes first."""
-    return tuple(_link(name, _narrowed(spec, parent, nodes), nodes) for parent, nodes in _nodes_by_parent(spec))
+    return tuple(
+        _link(name, _narrowed(spec, parent, nodes), nodes, may_share=may_share)
+        for parent, nodes in _nodes_by_parent(spec)
+    )
 
 
 def _nodes_by_parent(spec: NetworkSpec) -> Iterator[tuple[str, LabelRequirement | None]]:
@@ -77,11 +80,15 @@ def _narrowed(spec: NetworkSpec, parent: str, nodes: LabelRequirement | None) ->
     return replace(spec, parent=parent, selectors=() if parent else spec.selectors, node_selector=selector)
 
 
-def _link(name: str, spec: NetworkSpec, nodes: LabelRequirement | None) -> Link:
-    entry = _entries.build(name, spec)
+def _link(name: str, spec: NetworkSpec, nodes: LabelRequirement | None, *, may_share: bool) -> Link:
+    entry = _entries.build(name, spec, may_share=may_share)
     selector = schema.encode(spec.node_selector) if spec.node_selector else None
     fragment = generated.config_fragment("", {"deviceManagerConfigs": entry.settings}, selector)
     # Running pods need their devices after a reboot, so a changed fragment has another name.
-    revision = generated.label(json.dumps(fragment["spec"], sort_keys=True), shown=0)
-    fragment["metadata"]["name"] = network_fragment_name(name, revision)
+    version = [json.dumps(fragment["spec"], sort_keys=True)]
+    if entry.shared_vlan:
+        # The entry does not name the VLAN, which the nodes must keep from other types of link.
+        fragment = generated.annotated(fragment, VLAN_ANNOTATION, str(entry.shared_vlan))
+        version.append(str(entry.shared_vlan))
+    fragment["metadata"]["name"] = network_fragment_name(name, generated.label(*version, shown=0))
     return Link(name=name, spec=spec, nodes=nodes, entry=entry.name, is_shared=entry.is_shared, fragment=fragment)

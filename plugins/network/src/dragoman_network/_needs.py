@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.json_access import objects_at, text_at
-from dragoman_kit.networks import HOST_ADDRESS, withheld_key
+from dragoman_kit.networks import HOST_ADDRESS
 from dragoman_kit.offers import Need, Wanted, Words
 from dragoman_network._entries import skips_addressed_nics
 from dragoman_network._links import Link
@@ -13,7 +13,7 @@ from dragoman_network._stored import Stored, entry_names
 
 def of_link(link: Link) -> Wanted:
     """Return what a Network needs of the nodes that have one parent."""
-    need = _need(link.name, link.fragment, link.entry, link.spec.mtu or 0, skips_nics=skips_addressed_nics(link.spec))
+    need = _need(link.fragment, link.entry, link.spec.mtu or 0, skips_nics=skips_addressed_nics(link.spec))
     title = f"network {link.name} {link.where}".rstrip()
     return Wanted(
         need, Words(title=title, link_key="parent", selector_key="its group" if link.nodes else "nodeSelector")
@@ -25,13 +25,13 @@ def in_force(stored: Stored) -> list[Need]:
     selectors = objects_at(stored.device_class, "spec", "selectors")
     skips_nics = any(HOST_ADDRESS in text_at(selector, "cel", "expression") for selector in selectors)
     return [
-        _need(stored.name, fragment, entry, stored.parameters.get("mtu") or 0, skips_nics=skips_nics)
+        _need(fragment, entry, stored.parameters.get("mtu") or 0, skips_nics=skips_nics)
         for fragment in stored.fragments
         for entry in sorted(entry_names(fragment).intersection(stored.entries))
     ]
 
 
-def _need(network: str, fragment: JsonObject, entry: str, mtu: int, *, skips_nics: bool) -> Need:
+def _need(fragment: JsonObject, entry: str, mtu: int, *, skips_nics: bool) -> Need:
     needs = list(Need.all_in(fragment))
     own = next((need for need in needs if need.entry == entry), Need(entry=entry))
     # The last entry of a Network of VFs is the one that asks for its MTU.
@@ -39,7 +39,7 @@ def _need(network: str, fragment: JsonObject, entry: str, mtu: int, *, skips_nic
     return replace(
         own,
         mtu=mtu,
-        refusal_key=withheld_key(network),
+        refusal_key=fragment["metadata"]["name"],
         host_use_entry=needs[-1].entry if needs and may_spare_links else "",
         skips_addressed_nics=skips_nics,
     )

@@ -1,8 +1,9 @@
 """Adds each Network to ``dragoman status``: a row, a problem if it is not ready, and a note if it lacks nodes."""
 
 import contextlib
+import functools
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 
 from dragoman_hookspecs import Cause, ExplainStatus, InvalidConfig, JsonObject, NetworkSummary, Problem
 from dragoman_kit import entries
@@ -16,7 +17,7 @@ from dragoman_network import _needs
 from dragoman_network._in_force import versions_in_force
 from dragoman_network._status import ADVICE, PROGRESSING, READY, in_own_words
 from dragoman_network._stored import Stored, has_lost_label, label_command
-from dragoman_network.translate import translate
+from dragoman_network.translate import translate_as_selected
 
 
 def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Problem | Cause]:
@@ -30,12 +31,15 @@ def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Problem 
     devices = _devices_by_entry(request)
     versions = versions_in_force(request.objects, request.driver)
 
+    @functools.cache  # for the Networks that share their devices
+    def usable_devices(selected: tuple[str, ...], mtu: int) -> tuple[tuple[str, str], ...]:
+        offered = (device for entry in selected for device in devices[entry])
+        return tuple((node, device) for node, device, parent_mtu in offered if not parent_mtu or parent_mtu >= mtu)
+
     for network in networks:
         name = network["metadata"]["name"]
         in_force = versions.get(name) or Stored(name, {})
-        mtu = in_force.parameters.get("mtu") or 0
-        offered = (device for entry in in_force.entries for device in devices[entry])
-        usable = [(node, device) for node, device, parent_mtu in offered if not parent_mtu or parent_mtu >= mtu]
+        usable = usable_devices(tuple(in_force.entries), in_force.parameters.get("mtu") or 0)
         if usable or not request.node:
             pool = object_at(in_force.pool, "status")
             counted = {} if request.node else object_at(network, "status")
@@ -46,11 +50,12 @@ def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Problem 
                 free_addresses=pool.get("free"),
                 nodes=counted.get("nodes"),
                 selected_nodes=counted.get("selectedNodes"),
+                device_class=name,
             )
         if not request.node:
             yield from _not_ready(network)
 
-    yield from offers.notes(_of_node(request, networks) if request.node else _of_ready(networks))
+    yield from offers.notes(_of_node(request, networks, versions) if request.node else _of_ready(networks))
     if not request.node and (unseen := sorted(body["metadata"]["name"] for body in networks if not _is_observed(body))):
         advice = "if this lasts, check that dragoman controller runs, with the plugin dragoman-network"
         yield Cause(text=f"network {some(unseen)} has not been processed", advice=advice)
@@ -70,15 +75,16 @@ def _of_ready(networks: Iterable[JsonObject]) -> list[Cause]:
     ]
 
 
-def _of_node(request: ExplainStatus, networks: Iterable[JsonObject]) -> list[Cause]:
+def _of_node(request: ExplainStatus, networks: Iterable[JsonObject], versions: Mapping[str, Stored]) -> list[Cause]:
     """Return why the one node does not offer Networks that select it."""
     survey = offers.Survey(request.nearby, request.driver, node=request.node)
     by_cause = defaultdict(list)
     for network in networks:
         status = object_at(network, "status")
         if status.get("nodes", 0) < status.get("selectedNodes", 0):
+            in_force = versions.get(network["metadata"]["name"])
             with contextlib.suppress(InvalidConfig):
-                for link in translate(network, request.driver).links:
+                for link in translate_as_selected(network, request.driver, in_force.entries if in_force else ()).links:
                     for absence in survey.diagnose(_needs.of_link(link).need).absences:
                         if request.node in absence.nodes:
                             by_cause[in_own_words(link, absence).why].append(link.name)

@@ -12,6 +12,7 @@ from typing import Final
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.generated import PRECEDENCE_ANNOTATION, annotated, annotation, fragment_entries
 from dragoman_kit.json_access import list_at, object_at, objects_at
+from dragoman_kit.networks import VLAN_ANNOTATION
 from dragoman_kit.timestamps import format_time
 from dragoman_network._entries import HARDWARE
 from dragoman_network._links import Link
@@ -33,7 +34,8 @@ def rank(body: JsonObject, link: Link, stored: Stored, *, has_new_rival: bool = 
     same = stored.objects.get(("ConfigFragment", link.fragment["metadata"]["name"]))
     earlier = [same] if same and not annotation(same, KEPT_ANNOTATION) else []
     earlier += [fragment for fragment in stored.in_force().fragments if _covers(fragment, link.fragment)]
-    if stored.device_class and link.entry in stored.entries:
+    has_same_vlan = annotation(link.fragment, VLAN_ANNOTATION) in ("", str(stored.parameters.get("vlan")))
+    if stored.device_class and link.entry in stored.entries and has_same_vlan:
         earlier.append(stored.device_class)  # in case somebody has deleted the fragment
     for holder in () if has_new_rival else earlier:
         if found := _RANK.match(annotation(holder, PRECEDENCE_ANNOTATION)):
@@ -82,6 +84,9 @@ def _request(fragment: JsonObject) -> JsonObject:
     """Return the manager of a fragment, and the settings that choose its links and their use."""
     managers = fragment_entries(fragment)
     first = next((item for items in managers.values() for item in items), {})
+    if vlan := annotation(fragment, VLAN_ANNOTATION):
+        # So a Network keeps its rank when it moves between its own device and a shared one.
+        first = first | {"vlans": [int(vlan) if vlan.isdecimal() else vlan]}
     return {key: value for key, value in first.items() if key not in _TAKE_NOTHING} | {"": list(managers)}
 
 

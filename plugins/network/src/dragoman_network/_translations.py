@@ -11,6 +11,7 @@ from dragoman_network.translate import Translation, translate
 
 class _Version(NamedTuple):
     spec: object
+    may_share: bool
     result: Translation | InvalidConfig
 
 
@@ -18,26 +19,32 @@ class Translations:
     """The translation of each Network's latest version. Thread-safe.
 
     ``service_ranges`` returns the ranges of each ServiceCIDR, which may change while a Network stays the same.
+    ``may_share(name)`` returns whether a Network may have the device that the VLANs of its parent share.
     """
 
     def __init__(
-        self, request: RunController, driver: str, service_ranges: Callable[[], Iterable[Iterable[_services.Subnet]]]
+        self,
+        request: RunController,
+        driver: str,
+        service_ranges: Callable[[], Iterable[Iterable[_services.Subnet]]],
+        may_share: Callable[[str], bool],
     ) -> None:
+        self._may_share = may_share
         self._service_ranges = service_ranges
         self._request = request
         self._driver = driver
         self._versions: dict[str, _Version] = {}
 
     def of(self, body: JsonObject) -> Translation | InvalidConfig:
-        """Return a Network's translation or its errors; the same translation for as long as its spec is the same."""
+        """Return a Network's translation or its errors; the same translation for as long as its inputs are."""
         name, spec = body["metadata"]["name"], body.get("spec")
-        known = self._versions.get(name)
-        if known is None or known.spec != spec:
+        known, may_share = self._versions.get(name), self._may_share(name)
+        if known is None or (known.spec, known.may_share) != (spec, may_share):
             try:
-                result = self._translate(body)
+                result = self._translate(body, may_share=may_share)
             except Exception as error:  # noqa: BLE001 - a bug in a plugin's check must not stop the other Networks
                 result = InvalidConfig.at("spec", f"could not be checked, because a check failed with {error!r}")
-            known = self._versions[name] = _Version(spec, result)
+            known = self._versions[name] = _Version(spec, may_share, result)
         if isinstance(known.result, InvalidConfig):
             return known.result
         subnets = (subnet for ranges in self._service_ranges() for subnet in ranges)
@@ -48,9 +55,9 @@ class Translations:
         """Drop a deleted Network."""
         self._versions.pop(name, None)
 
-    def _translate(self, body: JsonObject) -> Translation | InvalidConfig:
+    def _translate(self, body: JsonObject, *, may_share: bool) -> Translation | InvalidConfig:
         try:
-            network = translate(body, self._driver)
+            network = translate(body, self._driver, may_share=may_share)
         except InvalidConfig as error:
             return InvalidConfig(error.faults)  # without the traceback, whose frames would stay in memory
 

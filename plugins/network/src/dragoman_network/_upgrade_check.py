@@ -62,7 +62,7 @@ class _Check:
         if not self._devices or text_at(body, "spec", "type") not in ("netdev", "sriov", "bridge"):
             return
         try:
-            network = translate(body, driver="")
+            network = translate(body, driver="", may_share=False)
         except InvalidConfig:  # The check of its generated objects reports that.
             return
 

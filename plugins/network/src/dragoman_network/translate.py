@@ -6,7 +6,7 @@ The Network ``lan`` yields the pool ``lan``, the class ``lan``, and for each par
 """
 
 import json
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Final
 
@@ -65,8 +65,11 @@ class Translation:
         return [body for body in (self.pool, *(link.fragment for link in self.links), self.device_class) if body]
 
 
-def translate(body: JsonObject, driver: str) -> Translation:
-    """Translate a Network. Raises ``InvalidConfig``, whose paths are those in the Network."""
+def translate(body: JsonObject, driver: str, *, may_share: bool = True) -> Translation:
+    """Translate a Network. Raises ``InvalidConfig``, whose paths are those in the Network.
+
+    Without ``may_share``, a VLAN Network gets a device of its own, as agents up to 0.1.8 need it.
+    """
     name = text_at(body, "metadata", "name")
     if message := rules.dns_label(name):
         raise InvalidConfig.at("metadata.name", message)
@@ -74,7 +77,7 @@ def translate(body: JsonObject, driver: str) -> Translation:
     parameters = _parameters(name, spec)
     if faults := [*_name_faults(name, spec), *_size_faults(parameters, spec)] or _parameter_faults(parameters, spec):
         raise InvalidConfig(faults)
-    links = _links.build(name, spec)
+    links = _links.build(name, spec, may_share=may_share)
     conflicts = dict.fromkeys(fault for link in links for fault in _entry_conflicts.faults(link.spec))
     if faults := [*conflicts, *_default_routes.faults(spec)]:
         raise InvalidConfig(faults)
@@ -106,6 +109,16 @@ def translate(body: JsonObject, driver: str) -> Translation:
         pool=pool if spec.has_ranges else None,
         device_class=device_class,
     )
+
+
+def translate_as_selected(body: JsonObject, driver: str, selected: Collection[str]) -> Translation:
+    """Translate a Network whose class selects these entries, and so may not have moved to a shared device yet."""
+    network = translate(body, driver)
+    if selected and any(map(_entries.has_shared_vlans, set(network.entries).difference(selected))):
+        on_own_device = translate(body, driver, may_share=False)
+        if set(on_own_device.entries) == set(selected):
+            return on_own_device
+    return network
 
 
 def _pool(name: str, spec: NetworkSpec, links: Sequence[_links.Link]) -> JsonObject:

@@ -36,7 +36,7 @@ def status(world):
 def metrics(world):
     """Return the usable, the selected and the lost nodes."""
     families = text_string_to_metric_families(world.metrics()) if hasattr(world, "metrics") else ()
-    return [sample.value for family in families for sample in family.samples]
+    return [sample.value for family in families if family.name.endswith("nodes") for sample in family.samples]
 
 
 async def test_only_a_ready_node_that_has_offered_the_network_is_lost_also_after_a_restart(world):

@@ -14,6 +14,7 @@ from dragoman.devices.publication import Publishing
 from dragoman.devices.scanner import NodeInventory
 from dragoman.kube.node import NodeReader
 from dragoman.ledger.last_inventory import LastInventory
+from dragoman.model.allocations.plan import ClassRefusal
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.devices.host_links import Topology
 from dragoman.plugins.hooks import Hooks
@@ -88,9 +89,9 @@ class NodeDevices:
         placement = self._live.placement()
         return placement.adjust(lists, rows, topology) if placement else lists
 
-    def _class_refusal(self, manager: str, allocation: Allocation) -> str:
+    def _class_refusal(self, manager: str, allocation: Allocation) -> ClassRefusal | None:
         placement = self._live.placement()
-        return placement.class_refusal(manager, allocation) if placement else ""
+        return placement.class_refusal(manager, allocation) if placement else None
 
     def _rules(self) -> Publishing:
         """Return the present inputs of publishing. The devices of ConfigFragments have pools of their own."""

@@ -10,7 +10,7 @@ from functools import partial
 
 from dragoman.devices.publication import Decision, DecisionCache, Publication, Publishing, publication
 from dragoman.devices.scanner import NodeInventory
-from dragoman.model.allocations.plan import Known
+from dragoman.model.allocations.plan import ClassRefusal, Known
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.devices.pools import pins
 from dragoman.model.slices.attributes import without_core_attributes
@@ -23,7 +23,7 @@ class Advertised:
 
     ``rules`` returns the current settings for publishing, and ``rows`` the ledger's prepared devices. A prepared
     device is *pinned* to the device pool that it was allocated from. ``class_refusal`` returns why a manager's device
-    does not serve an allocation's class, or "".
+    does not serve an allocation's class, or None.
     """
 
     def __init__(
@@ -34,7 +34,7 @@ class Advertised:
         taints: Callable[[], Mapping[str, Taint]],
         rows: Callable[[], Sequence[AllocationRow]],
         rules: Callable[[], Publishing],
-        class_refusal: Callable[[str, Allocation], str] = lambda *_: "",
+        class_refusal: Callable[[str, Allocation], ClassRefusal | None] = lambda *_: None,
     ) -> None:
         self._hooks = hooks
         self._inventory = inventory

@@ -23,6 +23,7 @@ from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Action, Step
 from dragoman.reconcile.status_queue import UNATTACHED_DELAY, WRITE_DELAY
 from dragoman_hookspecs import AttachPending, Problem
+from dragoman_kit.networks import shares_vlans
 
 _REPAIRING = "repairing it; if this recurs, stop the program that makes the change"
 
@@ -209,8 +210,11 @@ class Reporter:
         # pods, so a share counts only if the manager has confirmed the loss (``row.failure``).
         faulty = {*self._lost, *self._drifted}
         unhealthy_rows = [row for row in rows if row.failure or (row.key in faulty and not row.key.share_id)]
+        # The cause may lie in one Network's VLAN, so its loss is no reason to stop those of the other VLANs.
         unhealthy = {
-            row.key.device: self.problems.get(row.key, row.failure) for row in unhealthy_rows if are_prepared(rows)
+            row.key.device: self.problems.get(row.key, row.failure)
+            for row in unhealthy_rows
+            if are_prepared(rows) and not shares_vlans(row.device)
         }
         if unhealthy != self.unhealthy:
             self.unhealthy = unhealthy

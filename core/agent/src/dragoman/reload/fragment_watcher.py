@@ -115,13 +115,17 @@ class Fragments:
         """Return why entries that were to be added to the settings reach no manager, by their name."""
         settings = self._live.now
         composition = self._in_force.compose(settings)
+        managers = {
+            each.manager.type: each.manager for fragment in self._in_force.fragments for each in fragment.entries
+        }
+        unusable = {type_ for type_, manager in managers.items() if not is_usable(settings, manager)}
         reasons: dict[str, ReportedProblem] = {}
         for fragment in self._in_force.fragments:
             # ``unknown`` are the fragment's settings keys that no installed manager reads.
             for key in fragment.unknown:
                 reasons |= dict.fromkeys(fragment.entry_names, _plugin_missing(key))
             for entry in fragment.entries:
-                if not is_usable(settings, entry.manager):
+                if entry.manager.type in unusable:
                     section = f"{MANAGER_PART}.{entry.manager.settings_key}"
                     reasons[entry.name] = devices_not_offered(
                         f"{section} is disabled or invalid in the node's settings"

@@ -1,7 +1,7 @@
 """Finds out whether a claim has a device of a ConfigFragment, so that an outdated fragment lasts as long as its pods.
 
 A fragment adds entries, and each device has the name of its entry as an attribute. That name has a hash of the entry's
-settings, its VLANs among them.
+settings, its VLANs among them. If networks share the VLANs of one entry, the class has the VLAN instead.
 """
 
 import functools
@@ -9,7 +9,7 @@ import sys
 from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import NamedTuple
 
-from dragoman_hookspecs import JsonObject
+from dragoman_hookspecs import JsonObject, select_parameters
 from dragoman_kit import entries
 from dragoman_kit.json_access import objects_at, text_at
 
@@ -22,6 +22,10 @@ class ClaimedDevice(NamedTuple):
     name: str
     entry: str | None
     """Its entry when it was prepared. None until then."""
+    vlan: int
+    """The VLAN that its class had at the allocation, or 0."""
+    has_link: bool
+    """Whether it is prepared, and has not joined the link of another request."""
 
     @classmethod
     def all_in(cls, claim: JsonObject, driver: str) -> tuple[ClaimedDevice, ...]:
@@ -31,11 +35,13 @@ class ClaimedDevice(NamedTuple):
             classes[request["name"]] = text_at(request, "exactly", "deviceClassName")
             for choice in objects_at(request, "firstAvailable"):
                 classes[f"{request['name']}/{choice['name']}"] = text_at(choice, "deviceClassName")
+        statuses = [status for status in objects_at(claim, "status", "devices") if status["driver"] == driver]
         prepared = {
             status["device"]: text_at(status, "data", "advertised", "attributes", entries.ATTRIBUTE, "string")
-            for status in objects_at(claim, "status", "devices")
-            if status["driver"] == driver
+            for status in statuses
         }
+        links = {(status["device"], status.get("shareID")) for status in statuses}
+        config = objects_at(claim, "status", "allocation", "devices", "config")
 
         devices = []
         for result in objects_at(claim, "status", "allocation", "devices", "results"):
@@ -43,7 +49,11 @@ class ClaimedDevice(NamedTuple):
                 # The driver's DRA pool is named after the node. Many claims have the same texts.
                 texts = classes.get(result["request"], ""), result["pool"], result["device"]
                 device_class, node, name = map(sys.intern, texts)
-                devices.append(cls(device_class, node, name, sys.intern(prepared.get(name, "")) or None))
+                entry = sys.intern(prepared.get(name, "")) or None
+                of_class, _ = select_parameters(config, driver, result["request"])
+                vlan = next((each["vlan"] for each in of_class if isinstance(each.get("vlan"), int)), 0)
+                has_link = (name, result.get("shareID")) in links and not result.get("adminAccess")
+                devices.append(cls(device_class, node, name, entry, vlan, has_link))
         return tuple(devices)
 
     def may_be_of(self, names: Collection[str], published: Callable[[str], Iterable[Mapping[str, str]]]) -> bool:

@@ -1,9 +1,8 @@
 """Lets the Multus networks that are VLANs of one bridge or trunk share one device.
 
-The scheduler runs a class's selector on each device of hundreds of nodes for every pod, so the number of devices must
-not grow with that of the networks. ``translate`` gives each VLAN its own entry in the agents' settings, and so its own
-device. The *shared form* of a network instead has an entry that offers all VLANs. That entry is the same for all these
-definitions, and each network's class fixes its VLAN. A *trunk* is a host link that carries VLANs, such as ``bond0``.
+``translate`` gives each VLAN its own entry in the agents' settings, and so its own device. The *shared form* of a
+network instead has the entry from ``entries.with_shared_vlans``, which is the same for all these definitions. A *trunk*
+is a host link that carries VLANs, such as ``bond0``.
 
 A bridge's VLANs exist wherever the bridge does. A link such as ``bond0.100`` may be missing where its trunk exists,
 and only a device of its own tells the scheduler where it exists and works. So a network on such a link shares the
@@ -18,22 +17,16 @@ from typing import Final
 from dragoman_hookspecs import JsonObject
 from dragoman_hookspecs.values import VLANS
 from dragoman_kit import entries
+from dragoman_kit.json_access import objects_at
 from dragoman_kit.link_names import split_vlan_link
 from dragoman_multus._definition import generated, node_access
-from dragoman_multus._definition.main_plugins import offered, parent_use
+from dragoman_multus._definition.main_plugins import offered
 from dragoman_multus._definition.network import Network
 
 type Trunks = Mapping[str, Sequence[int | str]]
 """By link: the VLAN IDs and ranges that it carries on every node."""
 
 _ALL_VLANS: Final = "1-4094"
-_LINKS_PER_TRUNK: Final = 10_000
-"""Enough for 250 pods with 32 networks each, so that the networks do not compete."""
-_USES_OF_A_TRUNK: Final = ("macvlan", "ipvlan in mode l2")
-"""The kinds of link that can move to a trunk's device.
-
-The others need the node's own VLAN link: macvlan's passthru takes it over, and ipvlan's other modes need its address.
-"""
 
 
 def shared_form(network: Network, trunks: Trunks) -> Network | None:
@@ -50,7 +43,7 @@ def shared_form(network: Network, trunks: Trunks) -> Network | None:
     if not is_declared:
         return None
 
-    entry = link.settings[link.plugin]["ifaces"][0] | {"parentIfName": trunk, "count": _LINKS_PER_TRUNK}
+    entry = link.settings[link.plugin]["ifaces"][0] | {"parentIfName": trunk}
     link = replace(link, parent=trunk, vlans=(range(vlan, vlan + 1),))
     on_trunk = replace(network, link=link, parameters=network.parameters | {"vlan": vlan})
     return _with_all_vlans(on_trunk, "ifaces", entry)
@@ -62,7 +55,9 @@ def possible_trunk(network: Network) -> str:
     needs_node_address = node_access.PLUGIN in network.parameters.get("linkPlugins", {})
     if not vlan or needs_node_address:
         return ""
-    return trunk if parent_use(network.link) in _USES_OF_A_TRUNK else ""
+    link = network.link
+    ifaces = objects_at(link.settings, link.plugin, "ifaces")
+    return trunk if ifaces and entries.with_shared_vlans(link.plugin, ifaces[0]) else ""
 
 
 def as_selected(network: Network, device_class: JsonObject | None) -> Network:
@@ -78,10 +73,11 @@ def as_selected(network: Network, device_class: JsonObject | None) -> Network:
     return network
 
 
-def _with_all_vlans(network: Network, key: str, entry: JsonObject) -> Network:
+def _with_all_vlans(network: Network, key: str, entry: JsonObject) -> Network | None:
     """Return the network on a device like ``entry`` that offers all VLANs. ``key`` is the settings' list of entries."""
     link = network.link
-    common = {name: value for name, value in entry.items() if name != "name"} | {"vlans": [_ALL_VLANS]}
+    if (common := entries.with_shared_vlans(link.plugin, entry)) is None:
+        return None
     # The entry's name is a hash that includes ``hint``. So each node selector gets its own device, and a claim for that
     # device can only be allocated on the selected nodes.
     hint = f"{entries.SHARED_VLANS}{link.plugin}-{link.parent} {network.node_label or ''}"

@@ -6,8 +6,10 @@ A plugin registers a *status explainer*: a function that reads the cluster's obj
 
 import functools
 import shlex
-from collections.abc import Iterator, Mapping, Sequence
+from collections import Counter
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 import msgspec
 
@@ -75,6 +77,7 @@ class StatusPlugins:
         reported = {problem.reason for problem in overview.problems}
         # The kinds that the user was refused so far, which the overview has mentioned already.
         denied = set(reader.denied)
+        counter = _LinkCounter(usage, request.driver, knows_claims=RESOURCE_CLAIMS not in denied)
         networks: list[NetworkUsage] = []
         problems = list(overview.problems)
         notes = list(overview.notes)
@@ -84,7 +87,7 @@ class StatusPlugins:
                 waiting.update(record.pod_uids)
             match record:
                 case NetworkSummary():
-                    networks.append(_usage(record, usage.devices, knows_claims=RESOURCE_CLAIMS not in denied))
+                    networks.append(counter.usage(record))
                 case Problem() if record.reason not in reported:
                     message, advice = redact_text(record.message), redact_text(record.advice)
                     problems.append(ReportedProblem(reason=record.reason, message=message, advice=advice))
@@ -143,15 +146,46 @@ def _running_pods(reader: CompactReader, node: str, labels: str) -> Sequence[Jso
         return None
 
 
-def _usage(network: NetworkSummary, devices: Mapping[DeviceId, DeviceView], *, knows_claims: bool) -> NetworkUsage:
-    device_ids = {DeviceId(*device) for device in network.devices} & devices.keys()
-    counts = [link_counts(devices[device_id]) for device_id in device_ids]
-    return NetworkUsage(
-        name=network.name,
-        nodes=len({device_id.node for device_id in device_ids}) if network.nodes is None else network.nodes,
-        selected_nodes=network.selected_nodes,
-        links=sum(total for _, total in counts),
-        free_links=sum(free for free, _ in counts) if knows_claims else None,
-        addresses=network.addresses,
-        free_addresses=network.free_addresses,
-    )
+class _Links(NamedTuple):
+    """The sums over some devices."""
+
+    nodes: int
+    total: int
+    free: int
+    held: int
+
+
+class _LinkCounter:
+    """Counts the links of networks. Thousands of them may have the same devices."""
+
+    def __init__(self, usage: DeviceUsage, driver: str, *, knows_claims: bool) -> None:
+        self._devices = usage.devices
+        self._knows_claims = knows_claims
+        self._sum = functools.lru_cache(maxsize=64)(self._add_up)
+        results = (result for claim in usage.claims for result in claim.results_of(driver) if not result.admin_access)
+        self._by_class = Counter(each.device_class for each in results if (each.pool, each.device) in usage.devices)
+
+    def usage(self, network: NetworkSummary) -> NetworkUsage:
+        links = self._sum(tuple(network.devices))
+        # So the difference between all and free links is what the network's own pods have.
+        of_others = links.held - self._by_class[network.device_class] if network.device_class else 0
+        return NetworkUsage(
+            name=network.name,
+            nodes=links.nodes if network.nodes is None else network.nodes,
+            selected_nodes=network.selected_nodes,
+            links=max(links.total - of_others, links.free),
+            free_links=links.free if self._knows_claims else None,
+            addresses=network.addresses,
+            free_addresses=network.free_addresses,
+        )
+
+    def _add_up(self, devices: tuple[tuple[str, str], ...]) -> _Links:
+        device_ids = {DeviceId(*device) for device in devices} & self._devices.keys()
+        views = [self._devices[device_id] for device_id in device_ids]
+        counts = list(map(link_counts, views))
+        return _Links(
+            nodes=len({device_id.node for device_id in device_ids}),
+            total=sum(total for _, total in counts),
+            free=sum(free for free, _ in counts),
+            held=sum(len(view.holders) for view in views),
+        )

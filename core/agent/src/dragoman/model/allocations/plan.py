@@ -34,12 +34,25 @@ class UnusableClaim(DragomanError):
     """The claim cannot be prepared as it stands."""
 
 
+class EarlyClaim(UnusableClaim):
+    """The claim's Network may be so new that the node has not received it yet."""
+
+
 class DeviceHeld(DragomanError):
     """A device of the claim is held by another prepared claim; ``holder`` names it."""
 
     def __init__(self, message: str, holder: AllocationRow) -> None:
         super().__init__(message)
         self.holder = holder
+
+
+@dataclass(frozen=True, slots=True)
+class ClassRefusal:
+    """Why a device does not serve a class."""
+
+    reason: str
+    may_be_early: bool = False
+    """Whether a ConfigFragment that is still on its way would end the refusal."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -55,8 +68,8 @@ class Known:
     """The version of that distribution."""
     logical_pool: str | None = None
     """The device pool from the settings that the device is in."""
-    class_refusal: Callable[[Allocation], str] = field(default=lambda _: "", compare=False)
-    """Returns why the device does not serve an allocation's class, or ""."""
+    class_refusal: Callable[[Allocation], ClassRefusal | None] = field(default=lambda _: None, compare=False)
+    """Returns why the device does not serve an allocation's class, or None."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -181,10 +194,10 @@ def _check_classes(claim: Claim, planned: Sequence[PlannedDevice]) -> None:
     """Raise ``UnusableClaim`` if a device is reserved for other classes."""
     for entry in planned:
         allocation = entry.allocation
-        if not allocation.admin_access and (reason := entry.known.class_refusal(allocation)):
-            raise UnusableClaim(
+        if not allocation.admin_access and (refusal := entry.known.class_refusal(allocation)):
+            raise (EarlyClaim if refusal.may_be_early else UnusableClaim)(
                 f"{titles.device(entry.key.device)} does not serve DeviceClass {allocation.device_class}, which "
-                f"{entry.request_title} of {claim.ref} uses: {reason}"
+                f"{entry.request_title} of {claim.ref} uses: {refusal.reason}"
             )
 
 

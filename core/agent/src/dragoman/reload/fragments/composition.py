@@ -9,6 +9,7 @@ import contextlib
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from typing import Any
 
 from dragoman.model.devices.pools import PoolConfig
@@ -26,19 +27,31 @@ type EntryKey = tuple[str, str]
 _OWN = "the node's settings"
 
 
-@dataclass(slots=True)
+@dataclass
 class Added:
-    """An entry that the node's own settings lack, and the fragments that have it, the oldest first."""
+    """An entry that the node's own settings lack, and the fragments that have it, the oldest first.
+
+    The properties are cached, because thousands of Networks may share one entry.
+    """
 
     entry: Entry
     fragments: list[Fragment]
 
-    @property
+    @cached_property
     def pools(self) -> list[PoolConfig]:
         """The pools of the fragments, in the order in which a device tries them."""
         return [pool for fragment in self.fragments for pool in sorted(fragment.pools, key=lambda pool: pool.name)]
 
-    @property
+    @cached_property
+    def by_network(self) -> Mapping[str, Sequence[Fragment]]:
+        """The fragments of each Network."""
+        fragments: dict[str, list[Fragment]] = {}
+        for fragment in self.fragments:
+            if network := fragment.network:
+                fragments.setdefault(network, []).append(fragment)
+        return fragments
+
+    @cached_property
     def origin(self) -> str:
         """The objects that the fragments were generated from, such as ``network default/storage``, or ""."""
         return some(list(dict.fromkeys(fragment.origin for fragment in self.fragments if fragment.origin)))
@@ -52,6 +65,8 @@ class Composition:
     """The extended settings."""
     added: Mapping[EntryKey, Added] = field(default_factory=dict)
     """The entries that were added, in the order of precedence."""
+    accepted: Sequence[Fragment] = ()
+    """The fragments that were added, in the order of precedence."""
     left_out: Mapping[Fragment, Sequence[Fault]] = field(default_factory=dict)
     """The fragments that were not added, each with the reasons."""
 
@@ -90,7 +105,7 @@ def compose(settings: Settings, fragments: Sequence[Fragment]) -> Composition:
                 batches += [batch[middle:], batch[:middle]]  # a stack, so the older half is tried first
             else:
                 left_out[batch[0]] = error.faults
-    return replace(result, left_out=left_out)
+    return replace(result, accepted=accepted, left_out=left_out)
 
 
 def own_entries(settings: Settings, manager: DeviceManager) -> dict[str, Any]:

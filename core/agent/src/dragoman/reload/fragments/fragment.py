@@ -21,7 +21,13 @@ from dragoman.settings.loading import empty_values
 from dragoman_hookspecs import DeviceManager, Fault, InvalidConfig, JsonObject
 from dragoman_kit import schema
 from dragoman_kit.labels import LabelSelector
-from dragoman_kit.networks import NAMESPACES_ANNOTATION, RIVALS_ANNOTATION, DefinitionEntry, network_of_fragment
+from dragoman_kit.networks import (
+    NAMESPACES_ANNOTATION,
+    RIVALS_ANNOTATION,
+    VLAN_ANNOTATION,
+    DefinitionEntry,
+    network_of_fragment,
+)
 
 KIND: Final = CONFIG_FRAGMENT
 PRECEDENCE_ANNOTATION: Final = "dragoman.dev/precedence"
@@ -121,6 +127,12 @@ class Fragment:
         """The Networks that assign the same addresses as its own, in the same VLAN."""
         return str(self.source["rivals"]).split(",") if "rivals" in self.source else []
 
+    @property
+    def vlan(self) -> int:
+        """Its Network's VLAN, if the entry is shared with the Networks of other VLANs. Otherwise 0."""
+        text = str(self.source.get("vlan", ""))
+        return int(text) if text.isdecimal() and len(text) <= len("4094") else 0
+
     def admits(self, namespace: str) -> bool:
         """Return False if the fragment is limited to other namespaces."""
         return "namespaces" not in self.source or namespace in self.source["namespaces"].split(",")
@@ -166,6 +178,7 @@ def essentials(body: JsonObject) -> JsonObject:
         "definition": DefinitionEntry.ANNOTATION,
         "namespaces": NAMESPACES_ANNOTATION,
         "rivals": RIVALS_ANNOTATION,
+        "vlan": VLAN_ANNOTATION,
     }
     origin = {key: annotations[annotation] for key, annotation in keys.items() if annotations.get(annotation)}
     return {"name": metadata.get("name", ""), "created": created, "spec": body.get("spec") or {}, **origin}

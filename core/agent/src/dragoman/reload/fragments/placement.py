@@ -8,17 +8,19 @@ which is how the devices of fragments are told from the node's own. The *composi
 fragments' entries to the settings. A *cause* is a problem by which a manager says why it does not offer a device.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
+from dragoman.model.allocations.plan import ClassRefusal
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.causes import text_only_warnings
 from dragoman.model.devices.host_links import LinkUsage, Topology, host_conflict, moved_link
 from dragoman.model.devices.pools import PoolConfig, PoolFilter, PoolIndex, assign, matches
 from dragoman.reload.fragments.composition import Composition, EntryKey, own_entries
-from dragoman.reload.fragments.fragment import entry_classes
+from dragoman.reload.fragments.fragment import Fragment, entry_classes
 from dragoman.reload.fragments.rivals import Rivalry
+from dragoman.reload.fragments.shared_vlans import LostVlans
 from dragoman.settings import Settings
 from dragoman.settings.installed import Installed
 from dragoman.settings.kinds import FRAGMENTS_POOL
@@ -26,7 +28,7 @@ from dragoman_hookspecs import Allocation, Device, DeviceManager, Inventory, Pro
 from dragoman_kit.causes import not_offered
 from dragoman_kit.entries import ATTRIBUTE
 from dragoman_kit.managers._occupancy import Occupancy
-from dragoman_kit.networks import DefinitionEntry
+from dragoman_kit.networks import DefinitionEntry, may_serve_several, shares_vlans
 
 DEFAULT_POOL: Final = PoolConfig(name=FRAGMENTS_POOL, filter=PoolFilter())
 """The pool of a fragment's device that matches none of that fragment's pools. No other pool can have this name."""
@@ -45,12 +47,14 @@ class Placement:
         self._pools = PoolIndex(settings.pools)
         self._added = composition.added
         """What the fragments have added, by manager and entry name, in the order of precedence."""
+        self._fragments = composition.accepted
         managers = (
             plugin for plugin in installed.descriptors if isinstance(plugin, DeviceManager) and entry_classes(plugin)
         )
         self._own = {manager.type: own_entries(settings, manager).keys() for manager in managers}
         """The names of the node's own entries, by manager."""
-        self._rivalry = Rivalry({}, {})
+        self._lost_vlans = LostVlans()
+        self._rivalry = Rivalry({}, {}, self._lost_vlans)
         self._last_inputs: object = None
         self._last_result: Lists = {}
         """The result of the last ``adjust``, which is valid while its inputs are unchanged."""
@@ -66,35 +70,56 @@ class Placement:
                 return (pool,)
         return (DEFAULT_POOL,)
 
-    def class_refusal(self, manager: str, allocation: Allocation) -> str:
-        """Return why a device of a Multus definition or a Network does not serve the allocation's class, or ""."""
+    def class_refusal(self, manager: str, allocation: Allocation) -> ClassRefusal | None:
+        """Return why a device of a Multus definition or a Network does not serve the allocation's class, if so."""
         key = self._key(allocation.device, manager)
-        fragments = self._added[key].fragments if key is not None and key in self._added else []
-        of_class = [fragment for fragment in fragments if fragment.origin == f"network {allocation.device_class}"]
-        if of_class and not any(fragment.admits(allocation.claim_namespace) for fragment in of_class):
-            return f"network {allocation.device_class} no longer allows namespace {allocation.claim_namespace}"
-        if refusal := self._rivalry.refusal(allocation.device_class, manager, allocation.device):
-            return refusal
+        if key is None or (added := self._added.get(key)) is None:
+            return None
+        if of_class := added.by_network.get(allocation.device_class):
+            return self._network_refusal(manager, allocation, of_class)
 
-        entry = DefinitionEntry.of((fragment.object_name, fragment.definition) for fragment in fragments)
+        entry = DefinitionEntry.of((fragment.object_name, fragment.definition) for fragment in added.fragments)
         report_as = allocation.parameters.report_as
         if entry is None or entry.serves(allocation.device_class, report_as.name if report_as else ""):
-            return ""
-        refusal = "it belongs to a Multus definition; use that definition's class"
+            return None
+        owner = "it belongs to a Multus definition; use that definition's class"
         if not entry.definitions:
             network = min(entry.networks)
-            refusal = f"it belongs to Network {network}; use the class {network}"
-        return f"{refusal}, or let this class select its own devices by pool or entry, and recreate the pod"
+            owner = f"it belongs to Network {network}; use the class {network}"
+        reason = f"{owner}, or let this class select its own devices by pool or entry, and recreate the pod"
+        if not may_serve_several(allocation.device):
+            return ClassRefusal(reason)
+        unless = f"if {allocation.device_class} is a new Network, its pods start once this node has received it"
+        return ClassRefusal(f"{reason}; {unless}", may_be_early=True)
+
+    def _network_refusal(
+        self, manager: str, allocation: Allocation, fragments: Sequence[Fragment]
+    ) -> ClassRefusal | None:
+        """Return why a Network with these fragments for the device cannot serve a new pod, if so."""
+        network, device, vlan = allocation.device_class, allocation.device, allocation.parameters.vlan
+        if not any(fragment.admits(allocation.claim_namespace) for fragment in fragments):
+            return ClassRefusal(f"network {network} no longer allows namespace {allocation.claim_namespace}")
+
+        is_shared = shares_vlans(device)
+        fragment = next((each for each in fragments if not is_shared or each.vlan == vlan), None)
+        if fragment is None:
+            reason = f"network {network} does not have VLAN {vlan or 0} on this node; if that lasts, recreate the pod"
+            return ClassRefusal(reason, may_be_early=True)
+        if conflict := self._lost_vlans.conflict(fragment, device):
+            return ClassRefusal(f"{conflict}; change the VLAN or the type of one of the two, and recreate the pod")
+        if rivalry := self._rivalry.refusal(fragment, manager, device):
+            return ClassRefusal(f"{rivalry}; for another parent or VLAN, recreate the pod")
+        return None
 
     def adjust(self, lists: Lists, rows: Sequence[AllocationRow], topology: Topology | None) -> Lists:
         """Return the lists without those devices of fragments that conflict with a device that has precedence.
 
         A warning in the manager's list explains each conflict. ``rows`` are the ledger's prepared devices.
         """
-        held = {row.key.device: row for row in rows if not row.admin_access}
+        held = {(row.key.device, _shared_vlan(row)): row for row in rows if not row.admin_access}
         inputs = lists, set(held), topology
         if inputs != self._last_inputs:
-            self._last_result = self._adjust(lists, held, topology)
+            self._last_result = self._adjust(lists, list(held.values()), topology)
             self._last_inputs = inputs
         return self._last_result
 
@@ -109,35 +134,51 @@ class Placement:
             return None  # the device comes from no entry, or its manager takes no entries from fragments
         return None if name in self._own[manager] else (manager, name)
 
-    def _adjust(self, lists: Lists, held: Mapping[str, AllocationRow], topology: Topology | None) -> Lists:
+    def _adjust(self, lists: Lists, held: Sequence[AllocationRow], topology: Topology | None) -> Lists:
         kept, by_entry = self._split(lists)
 
         # Devices in use and the node's own devices come first.
         earlier = _Earlier(topology or Topology(), self._origins(by_entry))
-        for row in held.values():
-            earlier.occupancy.add(row.manager, row.device)
+        for row in held:
+            earlier.add_held(row)
         for manager, devices in kept.items():
             for device in devices:
                 in_pool = not assign(device, manager, self._pools).refusal
                 earlier.add_own(manager, device, in_pool=in_pool)
 
-        # Then admit the fragments' devices, entry by entry.
+        # Then admit the fragments' devices.
         causes: dict[str, list[Problem]] = {manager: [] for manager in lists}
-        for key, devices in by_entry.items():
+        self._lost_vlans = LostVlans()
+        admitted: dict[EntryKey, list[Device]] = {}
+        for key, fragment in self._in_turn(by_entry):
             manager, _ = key
-            by_entry[key], conflicts = earlier.admit(manager, devices)
-            if key in self._added:
-                causes[manager] += (self._conflict(key, why) for why in conflicts)
+            if key not in admitted:
+                admitted[key], conflicts = earlier.admit(manager, by_entry[key])
+                causes[manager] += (self._conflict(key, why) for why in conflicts if fragment)
+            if fragment and fragment.vlan:
+                shared = filter(shares_vlans, admitted[key])
+                outcomes = {device.name: earlier.reserve_vlan(manager, device, fragment) for device in shared}
+                self._lost_vlans.add(manager, fragment, outcomes)
 
-        self._rivalry = Rivalry({key: self._added[key] for key in by_entry if key in self._added}, by_entry)
-        for key, devices in by_entry.items():
-            kept[key[0]] += self._rivalry.offered(key, devices, held)
-        for manager, cause in self._rivalry.causes():
+        added = {key: self._added[key] for key in admitted if key in self._added}
+        self._rivalry = Rivalry(added, admitted, self._lost_vlans)
+        held_names = {row.key.device for row in held}
+        for key, devices in admitted.items():
+            kept[key[0]] += self._rivalry.offered(key, devices, held_names)
+        for manager, cause in (*self._lost_vlans.causes(), *self._rivalry.causes()):
             causes[manager].append(cause)
         return {
             manager: self._listing(manager, listing, kept[manager], causes[manager])
             for manager, listing in lists.items()
         }
+
+    def _in_turn(self, keys: Collection[EntryKey]) -> Iterator[tuple[EntryKey, Fragment | None]]:
+        """Yield these entries with each of their fragments, in the order of precedence. Deleted entries come last."""
+        for fragment in self._fragments:
+            for entry in fragment.entries:
+                if (key := (entry.manager.type, entry.name)) in keys:
+                    yield key, fragment
+        yield from ((key, None) for key in keys if key not in self._added)
 
     def _split(self, lists: Lists) -> tuple[dict[str, list[Device]], dict[EntryKey, list[Device]]]:
         """Return the node's own devices by manager, and the others by entry in the order of precedence."""
@@ -195,7 +236,7 @@ class _Earlier:
     """
 
     def __init__(self, topology: Topology, origins: Mapping[str, str]) -> None:
-        self.occupancy = Occupancy()
+        self._occupancy = Occupancy()
         """The parents and VLANs that the devices use."""
         self._topology = topology
         self._origins = origins
@@ -204,6 +245,12 @@ class _Earlier:
         self._owners: dict[tuple[str, str], str] = {}
         """The device that has each link, name and hardware identity; the keys come from ``_hardware``."""
 
+    def add_held(self, row: AllocationRow) -> None:
+        """Add a device that a claim has."""
+        vlan = _shared_vlan(row)
+        title = f"network {row.device_class}" if vlan else self._title(row.device.name)
+        self._occupancy.add(row.manager, row.device, title, vlan=vlan)
+
     def add_own(self, manager: str, device: Device, *, in_pool: bool) -> None:
         """Add one of the node's own devices.
 
@@ -211,7 +258,7 @@ class _Earlier:
         """
         self._reserve_hardware(device)
         if in_pool and not host_conflict(device, self._topology):
-            self.occupancy.add(manager, device, also_untagged=True)
+            self._occupancy.add(manager, device, self._title(device.name), also_untagged=True)
             self._links.add(device)
 
     def admit(self, manager: str, devices: Sequence[Device]) -> tuple[list[Device], list[str]]:
@@ -227,16 +274,23 @@ class _Earlier:
         # Added after the loop above, so that the devices of one entry are not compared with each other.
         for device in admitted:
             self._reserve_hardware(device)
-            self.occupancy.add(manager, device)
+            self._occupancy.add(manager, device, self._title(device.name))
             self._links.add(device)
         return admitted, conflicts
+
+    def reserve_vlan(self, manager: str, device: Device, fragment: Fragment) -> str:
+        """Reserve a fragment's VLAN on a device with shared VLANs. Return why that is impossible, or ""."""
+        conflict = self._occupancy.conflict(manager, device, vlan=fragment.vlan)
+        if not conflict:
+            self._occupancy.add(manager, device, fragment.title, vlan=fragment.vlan)
+        return conflict
 
     def _conflict(self, manager: str, device: Device) -> str:
         """Return why the device conflicts with an earlier one or with the host, or ""."""
         for kind, value in _hardware(device):
             if owner := self._owners.get((kind, value)):
                 return f"{kind} {value} belongs to {self._title(owner)}"
-        if conflict := self.occupancy.conflict(manager, device, self._title) or host_conflict(device, self._topology):
+        if conflict := self._occupancy.conflict(manager, device) or host_conflict(device, self._topology):
             return conflict
         rival = self._links.rival(device)
         return rival.sentence(self._title(rival.device)) if rival else ""
@@ -247,6 +301,12 @@ class _Earlier:
     def _reserve_hardware(self, device: Device) -> None:
         for key in _hardware(device):
             self._owners.setdefault(key, device.name)
+
+
+def _shared_vlan(row: AllocationRow) -> int:
+    """Return the VLAN of a claim on the device that VLAN Networks share, or else 0."""
+    vlan = row.parameters.get("vlan")
+    return vlan if isinstance(vlan, int) and shares_vlans(row.device) else 0
 
 
 def _hardware(device: Device) -> list[tuple[str, str]]:

@@ -7,75 +7,100 @@ whether two of them have the same parent. Then the one that asked last loses, as
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import NamedTuple
 
 from dragoman.model.claims.static_addresses import device_link
 from dragoman.reload.fragments.composition import Added, EntryKey
+from dragoman.reload.fragments.fragment import Fragment
+from dragoman.reload.fragments.shared_vlans import LostVlans
 from dragoman_hookspecs import Device, Problem
 from dragoman_kit.causes import not_offered
-from dragoman_kit.networks import withheld_key
+
+
+class _Wire(NamedTuple):
+    parent: str
+    vlan: int
+    """0 unless the Network shares its device with other VLANs. Its rivals are then known to have the same."""
 
 
 @dataclass(slots=True)
 class _Network:
     age: tuple[str, str] = ("", "")
     """That of its newest fragment. An older one is only kept for running pods."""
-    rivals: set[str] = field(default_factory=set)
-    parents: set[str] = field(default_factory=set)
-    winners: dict[str, str] = field(default_factory=dict)
-    """The rival to which it has lost, by parent."""
+    rivals: defaultdict[_Wire, set[str]] = field(default_factory=lambda: defaultdict(set))
+    """The wires that it asks for, each with its rivals there."""
+    winners: dict[_Wire, str] = field(default_factory=dict)
+    """The rival to which it has lost, by wire."""
 
 
 class Rivalry:
     """The outcome on this node. ``devices`` are those that the entries in ``added`` would offer."""
 
-    def __init__(self, added: Mapping[EntryKey, Added], devices: Mapping[EntryKey, Sequence[Device]]) -> None:
+    def __init__(
+        self, added: Mapping[EntryKey, Added], devices: Mapping[EntryKey, Sequence[Device]], lost: LostVlans
+    ) -> None:
         self._added = added
         self._networks: defaultdict[str, _Network] = defaultdict(_Network)
+        self._wires: dict[tuple[str, Fragment], set[_Wire]] = {}
+        """By manager and fragment, for the Networks that have rivals."""
         fragments = [(key, fragment) for key, addition in added.items() for fragment in addition.fragments]
         involved = {name for _, each in fragments if each.rivals for name in (each.network, *each.rivals)}
-        for key, fragment in fragments:
+        for key, fragment in fragments if involved else ():
             if fragment.network in involved:
-                network = self._networks[fragment.network]
-                network.age = max(network.age, fragment.age)
-                network.rivals.update(fragment.rivals)
-                network.parents.update(_parent(key[0], device) for device in devices.get(key, ()))
+                usable = (device for device in devices.get(key, ()) if not lost.conflict(fragment, device))
+                self._add(key[0], fragment, {_Wire(_parent(key[0], device), fragment.vlan) for device in usable})
 
-        users: defaultdict[str, set[str]] = defaultdict(set)
+        users: defaultdict[tuple[str, str], set[int]] = defaultdict(set)  # the VLANs, by Network and parent
         for name, network in sorted(self._networks.items(), key=lambda item: item[1].age):
-            for parent in network.parents - {""}:
-                if winners := users[parent] & network.rivals:
-                    network.winners[parent] = min(winners)
-                else:
-                    users[parent].add(name)
+            for wire, rivals in network.rivals.items():
+                if winners := [rival for rival in rivals if _has_vlan(users[rival, wire.parent], wire.vlan)]:
+                    network.winners[wire] = min(winners)
+                elif wire.parent:
+                    users[name, wire.parent].add(wire.vlan)
 
-    def refusal(self, network: str, manager: str, device: Device) -> str:
-        """Return why a new pod of a Network may not have the device, or ""."""
-        if network not in self._networks:
+    def refusal(self, fragment: Fragment, manager: str, device: Device) -> str:
+        """Return why a new pod of a fragment's Network may not have the device, or ""."""
+        if fragment.network not in self._networks:
             return ""
-        parent = _parent(manager, device)
-        winner = self._networks[network].winners.get(parent)
-        return _evidence(winner, parent) if winner else ""
+        wire = _Wire(_parent(manager, device), fragment.vlan)
+        winner = self._networks[fragment.network].winners.get(wire)
+        return _evidence(winner, wire.parent) if winner else ""
 
     def offered(self, key: EntryKey, devices: Sequence[Device], held: Collection[str]) -> list[Device]:
         """Return an entry's devices that some Network may use, or that a claim needs again after a reboot."""
         if not self._networks or key not in self._added:
             return list(devices)
-        networks = {fragment.network for fragment in self._added[key].fragments}
+        fragments = self._added[key].fragments
         return [
             device
             for device in devices
-            if device.name in held or not all(self.refusal(network, key[0], device) for network in networks)
+            if device.name in held or not all(self.refusal(fragment, key[0], device) for fragment in fragments)
         ]
 
     def causes(self) -> Iterator[tuple[str, Problem]]:
-        """Yield the manager and the cause for each Network that has lost on a parent."""
-        for (manager, _), addition in self._added.items() if self._networks else ():
-            for name in sorted({fragment.network for fragment in addition.fragments} & self._networks.keys()):
-                network = self._networks[name]
-                keys = [withheld_key(name)] if network.parents == network.winners.keys() else []
-                for parent, winner in sorted(network.winners.items()):
-                    headline = f"{manager} devices of network {name} are not offered"
-                    yield manager, not_offered("EntryConflict", headline, _evidence(winner, parent), entries=keys)
+        """Yield the manager and the cause for each loss. A fragment without any parent counts as a withheld entry."""
+        keys: defaultdict[tuple[str, str, str], list[str]] = defaultdict(list)
+        for (manager, fragment), wires in self._wires.items():
+            winners = self._networks[fragment.network].winners
+            withheld = [fragment.object_name] if wires <= winners.keys() else []
+            for wire in sorted(wires & winners.keys()):
+                keys[manager, fragment.network, _evidence(winners[wire], wire.parent)] += withheld
+
+        for (manager, network, evidence), entries in keys.items():
+            headline = f"{manager} devices of network {network} are not offered"
+            yield manager, not_offered("EntryConflict", headline, evidence, entries=entries)
+
+    def _add(self, manager: str, fragment: Fragment, wires: set[_Wire]) -> None:
+        network = self._networks[fragment.network]
+        network.age = max(network.age, fragment.age)
+        self._wires.setdefault((manager, fragment), set()).update(wires)
+        for wire in wires:
+            network.rivals[wire].update(fragment.rivals)
+
+
+def _has_vlan(vlans: set[int], vlan: int) -> bool:
+    """Return whether a rival that has these VLANs of a parent is on this one. 0 matches any, as in ``_Wire``."""
+    return bool(vlans & {0, vlan} if vlan else vlans)
 
 
 def _parent(manager: str, device: Device) -> str:
