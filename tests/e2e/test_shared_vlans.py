@@ -1,55 +1,46 @@
-"""The devices that an agent publishes for many VLAN definitions. The lab starts pods on them."""
+"""VLAN Networks that share a device, on a real agent. A kernel without VLAN links fails only at creating them."""
 
-import json
+import asyncio
 
 import pytest
 
-import dragoman_bridge
-from dragoman.model.claims import parameters
-from dragoman.model.claims.claim import OpaqueConfig
-from dragoman_hookspecs import InvalidConfig
-from dragoman_multus._controller.definitions import evaluate
-from dragoman_multus._controller.settings import MultusSettings
-from dragoman_multus._definition.generated import class_config
+from dragoman_network.translate import translate
 from dragoman_testkit import objects
-from tests.e2e.trial import UPLINK
+from dragoman_testkit.sandbox.apiserver import ApiServer
+from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
 
-SETTINGS = MultusSettings(namespaces=("default",), trunks={UPLINK: ("100-399",)})
-
-
-def served(name, **config):
-    body = {"metadata": {"namespace": "default", "name": name}, "spec": {"config": json.dumps(config)}}
-    return evaluate(body, SETTINGS, objects.DRIVER)
+pytestmark = pytest.mark.variation
 
 
-async def test_a_bridge_or_trunk_is_one_device_which_leaves_other_managers_their_vlans(make_trial):
-    definitions = [served(f"b{vlan}", type="bridge", bridge="br1", vlan=vlan) for vlan in range(100, 160)]
-    definitions += [served(f"m{vlan}", type="macvlan", master=f"{UPLINK}.{vlan}") for vlan in range(100, 160)]
-    definitions += [
-        served("i", type="ipvlan", master=f"{UPLINK}.200"),
-        served("v", type="vlan", master=UPLINK, vlanId=201),
-    ]
-    trial = await make_trial()
-    trial.apply(*(definition.objects[0] for definition in definitions))
+def generated(name, vlan, manager="macvlan"):
+    """Return a Network's fragment and class."""
+    spec = {"type": manager, "parent": "uplink0", "vlan": vlan}
+    return translate({"metadata": {"name": name}, "spec": spec}, objects.DRIVER).objects
+
+
+def pod(network):
+    body = objects.pod(network)
+    body["spec"]["containers"][0]["resources"] = {"limits": {f"deviceclass.resource.kubernetes.io/{network}": 1}}
+    return body
+
+
+async def test_a_prepare_waits_for_the_fragment_of_a_further_network_and_refuses_a_taken_vlan(make_trial):
+    trial = await make_trial(api=ApiServer(extra=EXTRA_KINDS), deviceManagerConfigs={})
+    trial.apply(*generated("blue", 9, "vlan"), *generated("red", 7))
     await trial.start()
+    await trial.until(lambda: len(trial.published()) == 2, "both Networks are offered")
+    devices = trial.published()
 
-    def managers():
-        of_devices = (device["attributes"] for device in trial.published().values())
-        return sorted(attributes["deviceManager"]["string"] for attributes in of_devices if "entry" in attributes)
+    fragments, classes = zip(generated("green", 8), generated("late", 9), strict=True)
+    trial.apply(*classes, pod("green"), pod("late"))
+    await trial.until(lambda: len(trial.api.list("resourceclaims")) == 2, "the pods are placed")
+    await asyncio.sleep(1)  # The kubelet has asked by then.
+    trial.apply(*fragments)
 
-    await trial.until(lambda: len(managers()) >= 4, "the devices are published")
-    assert managers() == ["bridge", "ipvlan", "macvlan", "vlan"]
+    def failures(name):
+        return trial.events(name, "FailedPrepareDynamicResources")
 
-
-@pytest.mark.parametrize("config", [{"vlan": 100}, {"vlanTrunk": [{"id": 100}]}])
-@pytest.mark.parametrize(("key", "value"), [("vlan", 5), ("vlanTrunk", [5]), ("preserveDefaultVlan", True)])
-def test_a_claim_cannot_choose_vlans_whether_or_not_its_definition_sets_that_parameter(config, key, value):
-    plugin, network = dragoman_bridge.plugin, served("lan", type="bridge", bridge="br1", **config).network
-    kind = parameters.Kind.of(plugin.type, plugin.applies, plugin.parameters, in_place=False)
-    of_class, of_claim = (
-        OpaqueConfig(source=source, requests=(), driver=objects.DRIVER, parameters=given)
-        for source, given in (("FromClass", class_config(network)), ("FromClaim", {key: value}))
-    )
-    parameters.effective([of_class], objects.DRIVER, "net", kind)
-    with pytest.raises(InvalidConfig, match=f"{key}.*class"):
-        parameters.effective([of_class, of_claim], objects.DRIVER, "net", kind)
+    await trial.until(lambda: failures("late") and (failures("green") or trial.phase("green") == "Running"), "tried")
+    assert not [message for message in failures("green") if "does not serve" in message]
+    assert all("VLAN 9 on uplink0 is used by" in message for message in failures("late"))
+    assert trial.published() == devices
