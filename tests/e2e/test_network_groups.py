@@ -97,6 +97,16 @@ def test_a_pod_gets_the_subnet_of_its_rack_and_routes_to_the_others(node):
     assert routes("in-a") == {("10.20.1.0/24", None), ("10.20.2.0/24", "10.20.1.1")}
     assert routes("in-c") == {("10.20.2.0/24", None), ("10.20.1.0/24", "10.20.2.1")}
 
+    # Neither these routes nor another group's IP family make a pod outdated, but a further rack does.
+    network["spec"]["groups"][0]["ranges"].append("2001:db8:a::/64")
+    node.apply(network)
+    node.until(lambda: "2001:db8:a::/64" in str(node.items("addresspools")))
+    assert "this pod keeps" not in node.explain("pod/in-c", "addresspools")
+    network["spec"]["groups"].append({"values": ["d"], "ranges": ["10.20.3.0/24"], "gateways": ["10.20.3.1"]})
+    node.apply(network)
+    node.until(lambda: "10.20.3.0/24" in str(node.items("addresspools")))
+    assert "10.20.3.0/24 via 10.20.2.1)" in node.explain("pod/in-c", "addresspools")
+
 
 async def test_a_pod_keeps_its_link_and_address_through_a_relabelling_and_a_reboot(make_trial):
     groups = [{"values": ["b"], "parent": "uplink1", "ranges": ["10.2.0.0/24"]}]

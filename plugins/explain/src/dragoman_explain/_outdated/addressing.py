@@ -50,7 +50,9 @@ def of_routes(link: PodLink, new: JsonObject, spec: JsonObject | None) -> Iterat
     before, after = list(link.parameters.get("routes") or ()), list(new.get("routes") or ())
     if link.assignment.pool:
         before += link.assignment.routes
-    if spec:
+    if spec and spec.get("groupBy"):
+        after += _routes_in_group(link, spec)
+    elif spec:
         after += _pool_routes(link, spec)
     yield from compare("routes", map(_route_text, before), map(_route_text, after))
 
@@ -72,6 +74,33 @@ def _pool_routes(link: PodLink, spec: JsonObject) -> Iterator[JsonObject]:
                     yield route | {"destination": str(destination), "gateway": gateway}
 
 
+def _routes_in_group(link: PodLink, spec: JsonObject) -> Iterator[JsonObject]:
+    """Like ``_pool_routes``, with a route to each subnet of the other groups, and none to those of the link's own."""
+    ranges = _ranges_of_group(link, spec)
+    local = {str(_subnet(entry)) for entry in ranges}
+    written = list(_pool_routes(link, spec | {"ranges": ranges}))
+    yield from (route for route in written if route.get("table") or route["destination"] not in local)
+
+    covered = local | {route["destination"] for route in written if not route.get("table")}
+    for address in map(_interface, link.assignment.addresses):
+        gateway = next((entry.get("gateway") for entry in ranges if _assigns(entry, address.ip)), None)
+        for subnet in map(_subnet, spec["ranges"]):
+            if gateway and subnet.version == address.version and str(subnet) not in covered:
+                yield {"destination": str(subnet), "gateway": gateway}
+
+
+def _ranges_of_group(link: PodLink, spec: JsonObject) -> list[JsonObject]:
+    """Return the ranges of the group of nodes that has the link's addresses. If none has them, return all."""
+    addresses = [_interface(text).ip for text in link.assignment.addresses]
+    assigning = [entry for entry in spec["ranges"] if any(_assigns(entry, address) for address in addresses)]
+    if not (spec.get("groupBy") and assigning):
+        return list(spec["ranges"])
+    shared = set.intersection(*(set(entry.get("group") or ()) for entry in assigning))
+    if not shared:
+        return [entry for entry in spec["ranges"] if entry in assigning or not entry.get("group")]
+    return [entry for entry in spec["ranges"] if shared.issubset(entry.get("group") or ())]
+
+
 def _route_text(written: JsonObject) -> str:
     fields = {key: written[key] for key in ("destination", "gateway", "metric", "table") if key in written}
     route = Route(**fields).normalised()
@@ -86,7 +115,7 @@ def of_pool(link: PodLink, spec: JsonObject) -> Iterator[Change]:
     """
     addresses = list(map(_interface, link.assignment.addresses))
     families = {address.version for address in addresses}
-    if families and (added := {_subnet(entry).version for entry in spec["ranges"]} - families):
+    if families and (added := {_subnet(entry).version for entry in _ranges_of_group(link, spec)} - families):
         yield from compare("IP family", _family_names(families), _family_names(families | added))
 
     for address in addresses:
@@ -254,7 +283,7 @@ def _assigns(entry: JsonObject, address: _Address) -> bool:
     subnet = _subnet(entry)
     first = ip_address(entry["start"]) if entry.get("start") else subnet.network_address
     last = ip_address(entry["end"]) if entry.get("end") else subnet.broadcast_address
-    return int(first) <= int(address) <= int(last)
+    return subnet.version == address.version and int(first) <= int(address) <= int(last)
 
 
 def _is_wider(subnet: _Subnet, other: _Subnet) -> bool:
