@@ -17,6 +17,7 @@ from tests import forks
 from tests.compat.releases import create_environment
 from tests.e2e.network_histories.checker import Checker
 from tests.e2e.network_histories.history import History
+from tests.e2e.network_histories.model import NAMESPACES
 from tests.e2e.network_histories.pods import STATEFUL_SETS, WIRE, Pods
 from tests.iproute import ip
 
@@ -41,6 +42,8 @@ async def test_a_pod_gets_one_version_of_its_network_and_no_edit_harms_another(m
     if release := os.environ.get("DRAGOMAN_NETWORK_RELEASE"):
         trial.agent.python = create_environment(release, tmp_path / "release")
     group = Group(trial, range(first, min(first + _PER_NODE, SEEDS.stop)), tmp_path / "controller.log")
+    for namespace in NAMESPACES.difference(each["metadata"]["name"] for each in api.stored("namespaces")):
+        api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})
     await trial.start()
 
     step_with_kill = _STEPS - 1 - first // _PER_NODE % (_STEPS - 1)

@@ -10,4 +10,8 @@
 5. An old fragment lasts as long as a pod has its device.
 6. A renamed Network takes over its range at once, without the addresses of running pods.
 7. A stable address stays while its pool contains it or is deleted, and is freed otherwise.
+8. A pod gets one link, also if two containers have the limit. Its address is in the written part of the subnet.
+9. No other new pod gets a fixed address. The pod that it is for waits while another has it, and then starts.
+
+A label of a namespace or of the node changes a version as an edit does.
 """

@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from tests.e2e.histories.settling import attempts
 from tests.e2e.network_histories.model import NAMESPACES
-from tests.e2e.network_histories.pods import replica_of
+from tests.e2e.network_histories.pods import Link, replica_of
 
 _MOST_RUNNING = 3
 
@@ -41,7 +41,7 @@ class Checker:
         names = [name for name in names if not history.versions(name)[0].is_whole_nic]
         if names and self._dice.random() < 0.6:
             name = self._dice.choice(names)
-            self._waiting = self._pods.create(self._pod_name(), self._namespaces(name)[0], name)
+            self._waiting = self._create(self._pod_name(), self._namespaces(name)[0], name)
             history.log.append(f"place {self._waiting.name} on {name}")
             await _eventually(lambda: not self._pods.is_placed(self._waiting) and "rule 4: a pod is not placed")
 
@@ -58,6 +58,8 @@ class Checker:
             is_edited = self.history.versions(name) != self._versions_before(name)
             if is_edited or self.history.is_in_conflict or self._was_in_conflict:
                 await self._check_new_pods(name)
+            if is_edited and not self.history.is_in_conflict:
+                await self._check_fixed_address(name)
 
         for pod in self._running:
             assert (link := self._pods.link(pod)) == pod.link, f"running pod {pod.name} had {pod.link}, and has {link}"
@@ -117,7 +119,8 @@ class Checker:
                 assert is_reserved(), f"rule 7: {address} of {name} is no longer reserved"
                 continue
             del self._stable[name]
-            if not any(inside):
+            # A reservation of an address that has become fixed may stay until that is needed.
+            if not any(inside) and all(version.fixed_address != address for version in self.history.versions(name)):
                 for pod in [pod for pod in self._running if pod.name == replica_of(name)]:
                     await self._end(pod)
                 kept = f"rule 7: {address} has left {name}, and stays reserved"
@@ -134,25 +137,55 @@ class Checker:
 
         had_access = {namespace for version in self._versions_before(name) for namespace in version.allowed}
         for namespace in sorted(had_access - history.written[name].allowed):
-            await self._expect_pod(name, namespace, shapes=[], rule="rule 3")
+            await self._expect_pod(name, namespace, versions=[], rule="rule 3")
         if namespaces := self._namespaces(name):
-            shapes = [] if name == history.loser else [version.shape for version in versions]
-            await self._expect_pod(name, namespaces[0], shapes, rule="rules 2, 4 and 6")
+            offered = [] if name == history.loser else versions
+            await self._expect_pod(name, namespaces[0], offered, rule="rules 2, 4, 6, 8 and 9")
 
-    async def _expect_pod(self, network, namespace, shapes, rule):
-        """Create pods until one gets one of the shapes, and leave that running. Without shapes, one must be refused."""
+    async def _check_fixed_address(self, name):
+        (version,) = self.history.versions(name)
+        if version.fixed and "default" in version.allowed and not version.is_whole_nic:
+            for _ in range(self._dice.choice((1, 1, 2))):  # A second pod replaces the first.
+                await self._expect_hub(name, Link(version.hub_shape, (version.fixed_address,)))
+
+    async def _expect_hub(self, network, expected):
+        """Create pods until one gets the fixed address. A pod that has the address ends once the new one is refused."""
+        for is_last in attempts():
+            pod = self._create(self._pod_name(), "default", network, is_hub=True)
+            pod.released.set()
+            await self._pods.tried(pod)
+            holder = next((each for each in self._running if each.link.addresses == expected.addresses), None)
+            if holder and self._pods.is_placed(pod) and not self._pods.is_running(pod):
+                await self._end(holder)
+
+                def error(pod=pod):
+                    return not self._pods.is_running(pod) and f"rule 9: {pod.name} waits: {self._pods.refusal(pod)}"
+
+                await _eventually(error)
+            if self._pods.is_running(pod):
+                self._check_started(pod)
+            if pod.link == expected:
+                return
+            got = pod.link or self._pods.refusal(pod)
+            await self._end(pod)
+            assert not is_last, f"rule 9: {pod.name} should get {expected}, and gets {got}"
+            await asyncio.sleep(1)
+
+    async def _expect_pod(self, network, namespace, versions, rule):
+        """Create pods until one gets one of the versions, and leave that running. Without any, one must be refused."""
+        shapes = [version.shape for version in versions]
         replica, is_stable = replica_of(network), self.history.written[network].is_stable
         is_replica = shapes and is_stable and namespace == "default" and all(p.name != replica for p in self._running)
         name = replica if is_replica else self._pod_name()
         self.history.log.append(f"try {namespace}/{name} on {network}")
 
         for is_last in attempts():
-            pod = self._pods.create(name, namespace, network)
+            pod = self._create(name, namespace, network)
             pod.released.set()
             await self._pods.tried(pod)
             if self._pods.is_running(pod):
                 self._check_started(pod)
-            if pod.link and pod.link.shape in shapes:
+            if pod.link and any(_fits(pod, version) for version in versions):
                 break
             got = pod.link or self._pods.refusal(pod)
             await self._end(pod)
@@ -170,18 +203,21 @@ class Checker:
     def _check_started(self, pod):
         pod.link = link = self._pods.link(pod)
         self.history.log.append(f"{pod.name} has {link.addresses[0]} on {link.shape.parent}")
-        shapes = {
-            version.shape for version in (*self._versions_before(pod.network), *self.history.versions(pod.network))
-        }
-        assert link.shape in shapes, f"rules 1, 2 and 4: {pod.name} has {link.shape}, and not one of {shapes}"
+        versions = self._versions_before_and_after(pod.network)
+        mixed = f"rules 1, 2, 4, 8 and 9: {pod.name} has {link}, which fits none of {versions}"
+        assert any(_fits(pod, version) for version in versions), mixed
         for other in self._running:
-            assert link.addresses != other.link.addresses, f"rule 6: {pod.name} has the address of {other.name}"
+            assert link.addresses != other.link.addresses, f"rules 6 and 9: {pod.name} has the address of {other.name}"
         self._running.append(pod)
 
     def _fragment_error(self):
         """Each version of a fragment has another parent or type, and running pods are all on macvlan links."""
         history = self.history
-        needed = {(name, _manager(version), version.parent) for name, version in history.outcomes[0].items()}
+        needed = {
+            (name, _manager(version), nodes.parent)
+            for name, version in history.outcomes[0].items()
+            for nodes in (version, version.other_nodes or version)
+        }
         needed |= {(pod.network, "macvlan", pod.link.shape.parent) for pod in self._running}
         stored = {
             (body["metadata"]["name"].split(".")[1], manager, link)
@@ -197,6 +233,17 @@ class Checker:
 
     def _versions_before(self, name):
         return [outcome[name] for outcome in self._before if name in outcome]
+
+    def _versions_before_and_after(self, name):
+        return [*self._versions_before(name), *self.history.versions(name)]
+
+    def _create(self, name, namespace, network, *, is_hub=False):
+        """Create a pod. Some repeat the limit, unless that would ask for two NICs."""
+        is_shared = not any(version.is_whole_nic for version in self._versions_before_and_after(network))
+        containers = self._dice.choice((1, 1, 2)) if is_shared else 1
+        if is_hub or containers > 1:
+            self.history.log.append(f"create {name} on {network}: {containers=}, {is_hub=}")
+        return self._pods.create(name, namespace, network, containers=containers, is_hub=is_hub)
 
     def _namespaces(self, name):
         """Return the namespaces that have access in every outcome."""
@@ -215,6 +262,12 @@ class Checker:
 
 def _manager(version):
     return "netdev" if version.is_whole_nic else "macvlan"
+
+
+def _fits(pod, version):
+    if pod.is_hub and version.fixed:
+        return pod.link == Link(version.hub_shape, (version.fixed_address,))
+    return pod.link.shape == version.shape and all(map(version.contains, pod.link.addresses))
 
 
 def _only_adds_addresses(old, new):

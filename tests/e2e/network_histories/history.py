@@ -6,10 +6,12 @@ from dataclasses import replace
 
 from dragoman_testkit.objects import DRIVER
 from tests.e2e.network_histories import model
-from tests.e2e.network_histories.model import Version
+from tests.e2e.network_histories.model import OtherNodes, Version
 
 _LABEL = "network.dragoman.dev/driver"
 _NAMESPACE_LISTS = (None, *map(frozenset, (["default"], ["default"], ["default", "guest"], ["guest"], [])))
+_FIXED_POSITIONS = (0, 1, 2, 4)
+"""None, the usual gateway, and the first address that pods get from a whole and from a partial range."""
 
 
 class History:
@@ -35,6 +37,8 @@ class History:
         self._dice = random.Random(seed)
         self._names = (f"{self.prefix}{number}n" for number in itertools.count())
         self._subnets = [f"10.{seed % 250}.{number}.0" for number in range(3)]
+        self._namespace_label = f"example.com/{self.prefix}team"
+        self._node_labels = (f"example.com/{self.prefix}model{number}" for number in itertools.count())
         self._stuck = None
         self._may_refuse_halfway = False
         self._steps = self._episodes()
@@ -59,9 +63,19 @@ class History:
         return [outcome[name] for outcome in self.outcomes if name in outcome]
 
     def _episodes(self):
+        for namespace in sorted(model.NAMESPACES):
+            self._set_label("namespaces", namespace, self._namespace_label, namespace)
         for subnet, is_stable in zip(self._subnets, (True, False), strict=False):
-            parent, gateway = self._dice.choice(self.links[:2]), self._dice.choice((0, 1, 1))
-            self._write(next(self._names), Version(parent=parent, subnet=subnet, gateway=gateway, is_stable=is_stable))
+            version = Version(
+                parent=self._dice.choice(self.links[:2]),
+                subnet=subnet,
+                gateway=self._dice.choice((0, 1, 1)),
+                is_partial=self._dice.random() < 0.3,
+                fixed=self._dice.choice((0, 0, 0, *_FIXED_POSITIONS)),
+                namespace_label=self._dice.choice(("", self._namespace_label)),
+                is_stable=is_stable,
+            )
+            self._write(next(self._names), version)
         yield
 
         episodes = [
@@ -75,12 +89,43 @@ class History:
             if self.is_in_conflict:
                 episode = self._dice.choice([self._any_edit, self._swap, self._give_up])
             else:
-                episode = self._dice.choice([*episodes, *[self._any_edit] * 4])
+                edits = [self._any_edit, self._fix_address, self._relabel_namespace, self._relabel_node]
+                episode = self._dice.choice([*episodes, *edits * 4])
             yield from episode(*names)
 
     def _any_edit(self, name, _other):
         self._edit(name, **self._random_change(self.written[name]))
         yield
+
+    def _fix_address(self, name, _other):
+        """Fix an address that a running pod or a replica's reservation is likely to have."""
+        self._edit(name, fixed=4 if self.written[name].is_partial else 2)
+        yield
+
+    def _relabel_namespace(self, name, _other):
+        self._edit(name, namespaces=model.NAMESPACES, namespace_label=self._namespace_label)
+        namespace = self._dice.choice(sorted(model.NAMESPACES))
+        for value, without_label in ((None, frozenset({namespace})), (namespace, frozenset())):
+            self._set_label("namespaces", namespace, self._namespace_label, value)
+            for each, version in self.written.items():
+                if version.namespace_label:
+                    self.written[each] = replace(version, without_label=without_label)
+            yield
+
+    def _relabel_node(self, name, _other):
+        """Move the node into a new group. A group without its own range stays for the later episodes."""
+        version, other = self.written[name], self._other_link_and_range(name)
+        subnet = None if version.is_stable or version.fixed else other["subnet"]
+        group = OtherNodes(next(self._node_labels), other["parent"], subnet)
+        self._edit(name, other_nodes=group)
+        yield
+        (node,) = self._api.stored("nodes")
+        self._set_label("nodes", node["metadata"]["name"], group.label, model.GROUP_VALUE)
+        self.written[name] = self.written[name].relabelled()
+        yield
+        if subnet:
+            self._edit(name, other_nodes=None)
+            yield
 
     def _give_up(self, *names):
         """Return to what is in force, or to a free range."""
@@ -201,7 +246,10 @@ class History:
             "subnet": self._subnets,
             "prefix": (28, 27),
             "gateway": (0, 1, 14),
+            "is_partial": (False, True),
+            "fixed": _FIXED_POSITIONS,
             "mtu": (0, 1400),
+            "namespace_label": ("", self._namespace_label),
             "namespaces": _NAMESPACE_LISTS,
             "has_error": (False, True),
         }
@@ -226,6 +274,13 @@ class History:
         self.log.append(f"delete {name}")
         self._api.delete("networks", name)
         del self.written[name]
+
+    def _set_label(self, plural, name, key, value):
+        """Set one label of an object that all histories share, or remove it if the value is None."""
+        self.log.append(f"set the label {key} of {plural}/{name} to {value}")
+        body = self._api.get(plural, name)
+        labels = {each: text for each, text in (body["metadata"].get("labels", {}) | {key: value}).items() if text}
+        self._api.update(body | {"metadata": body["metadata"] | {"labels": labels}})
 
     def _set_labels(self, plural, labels):
         self.log.append(f"set the labels of {plural}/{self.unlabelled} to {labels}")

@@ -12,7 +12,7 @@ from dragoman_testkit import objects
 from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.sandbox.apiserver import Resource
 from dragoman_testkit.waiting import eventually
-from tests.e2e.network_histories.model import Shape
+from tests.e2e.network_histories.model import HUB_LABELS, Shape
 
 STATEFUL_SETS = Resource(group="apps", plural="statefulsets", kind="StatefulSet")
 WIRE = "-wire"
@@ -32,6 +32,8 @@ class Pod:
     namespace: str
     network: str
     uid: str
+    is_hub: bool
+    """Whether it has the labels for a fixed address."""
     link: Link | None = None
     """What it has started with."""
     released: asyncio.Event = field(default_factory=asyncio.Event)
@@ -50,14 +52,18 @@ class Pods:
         self._by_uid = {}
         trial.node.pods.components.before_prepare = lambda body: self._by_uid[body["metadata"]["uid"]].released.wait()
 
-    def create(self, name, namespace, network):
-        """Create a pod that is held once it is placed."""
+    def create(self, name, namespace, network, *, containers=1, is_hub=False):
+        """Create a pod that is held once it is placed. Each container has the limit."""
         body = objects.pod(name, namespace=namespace)
-        body["spec"]["containers"][0]["resources"] = {"limits": {f"deviceclass.resource.kubernetes.io/{network}": 1}}
+        resources = {"limits": {f"deviceclass.resource.kubernetes.io/{network}": 1}}
+        app = body["spec"]["containers"][0] | {"resources": resources}
+        body["spec"]["containers"] = [app | {"name": f"app{number}"} for number in range(containers)]
+        if is_hub:
+            body["metadata"]["labels"] = HUB_LABELS
         if name == replica_of(network):
             body["metadata"]["ownerReferences"] = [self._stateful_set(name.removesuffix("-0"), namespace)]
         uid = self._api.create(body)["metadata"]["uid"]
-        pod = self._by_uid[uid] = Pod(name, namespace, network, uid)
+        pod = self._by_uid[uid] = Pod(name, namespace, network, uid, is_hub)
         return pod
 
     def is_placed(self, pod):
@@ -94,8 +100,9 @@ class Pods:
     def link(self, pod):
         """Read a running pod's ``net1`` from the kernel."""
         path = self._trial.node.pods.netns(pod.name, pod.namespace)
-        view = next((each for each in kernel.links(path) if each.name == "net1"), None)
-        assert view, f"pod {pod.name} runs without its link"
+        views = {each.name: each for each in kernel.links(path) if each.name not in ("lo", "eth0")}
+        assert list(views) == ["net1"], f"rule 8: pod {pod.name} runs with the links {list(views)}"
+        view = views["net1"]
         with netns.opened(str(path)) as handle, Netlink.inside(handle) as netlink:
             _, lower = netlink.link("net1").lower_elsewhere
         parent = socket.if_indextoname(lower).removesuffix(WIRE)
