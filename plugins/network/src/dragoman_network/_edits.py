@@ -19,8 +19,10 @@ from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, InvalidConfig
 from dragoman_kit import controllers
 from dragoman_kit.generated import COLLECTIONS, PRECEDENCE_ANNOTATION, annotated
 from dragoman_kit.json_access import object_at
+from dragoman_kit.link_names import ONE_LINK_ANNOTATION
 from dragoman_kit.networks import NAMESPACES_ANNOTATION, RIVALS_ANNOTATION
 from dragoman_kit.pools.overlap import Footprint
+from dragoman_kit.pools.versions import ENTRY_NODES_ANNOTATION
 from dragoman_kit.wording import some
 from dragoman_network import _precedence, _versions
 from dragoman_network._access import loses_namespace
@@ -233,4 +235,10 @@ def _annotated(
         fragment["metadata"]["annotations"] |= annotations
     device_class = annotated(network.device_class, PRECEDENCE_ANNOTATION, max(ranks))
     device_class = annotated(device_class, UID_ANNOTATION, body["metadata"]["uid"])
-    return by_key(network.pool and _versions.marked_pool(network.pool, network, stored), *fragments, device_class)
+    pool = network.pool and _versions.marked_pool(network.pool, network, stored)
+
+    # Only some versions have these. A write keeps the stored annotations, except for those that it sets to "".
+    device_class["metadata"]["annotations"].setdefault(ONE_LINK_ANNOTATION, "")
+    if pool:
+        pool["metadata"]["annotations"].setdefault(ENTRY_NODES_ANNOTATION, "")
+    return by_key(pool, *fragments, device_class)

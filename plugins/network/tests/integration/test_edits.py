@@ -8,7 +8,9 @@ import dragoman_macvlan
 from dragoman.kube.cluster import KubeCluster
 from dragoman_hookspecs import ApiRefused
 from dragoman_kit import generated
+from dragoman_kit.link_names import ONE_LINK_ANNOTATION
 from dragoman_kit.namespace_access import NamespaceAccess
+from dragoman_kit.pools.versions import ENTRY_NODES_ANNOTATION
 from plugins.network.tests.integration.world import LAN
 
 FIRST, SECOND = "192.0.2.0/24", "198.51.100.0/24"
@@ -57,6 +59,27 @@ async def test_what_every_node_would_refuse_is_invalid_without_a_node(world, mis
         ready = await world.settle(LAN | mistake)
         assert (ready["reason"], world.counts()) == ("InvalidSpec", [0, 0, 0])
         assert ready["message"].startswith(path)
+
+
+@pytest.mark.parametrize(
+    ("plural", "key", "before", "after"),
+    [
+        (
+            "addresspools",
+            ENTRY_NODES_ANNOTATION,
+            {"groupBy": "rack", "groups": [{"values": ["a"], "ranges": [SECOND]}]},
+            {},
+        ),
+        ("deviceclasses", ONE_LINK_ANNOTATION, {}, {"podIfName": "net{n}"}),
+    ],
+)
+async def test_an_edit_removes_an_annotation_that_only_the_earlier_version_has(world, plural, key, before, after):
+    async with world.controller():
+        await world.settle(LAN | before)
+        assert key in world.find(plural)["metadata"]["annotations"]
+
+        await world.settle(LAN | after)
+        await world.until(lambda: key not in world.find(plural)["metadata"]["annotations"])
 
 
 async def test_a_network_does_not_inherit_the_class_of_an_earlier_one_of_its_name(world):
