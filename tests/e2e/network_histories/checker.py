@@ -271,7 +271,8 @@ def _fits(pod, version):
 
 
 def _only_adds_addresses(old, new):
-    return new.prefix <= old.prefix and replace(old, prefix=new.prefix).shape == new.shape
+    has_same_link = replace(old, prefix=new.prefix).shape == new.shape and old.has_two_subnets == new.has_two_subnets
+    return new.prefix <= old.prefix and has_same_link
 
 
 async def _eventually(find_error):

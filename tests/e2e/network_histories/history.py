@@ -82,15 +82,24 @@ class History:
             *(self._slip_in_range, self._refused_write, self._take_used_link, self._rename, self._swap),
             *(self._lost_label, self._invalid_edit, self._ask_for_taken_link, self._recreate, self._move),
         ]
+        sequels = {
+            self._rename: self._relabel_node,
+            self._swap: self._relabel_node,
+            self._take_used_link: self._relabel_namespace,
+            self._ask_for_taken_link: self._fix_address,
+        }
         # Any ten seeds in a row begin with all episodes.
-        yield from episodes[self.seed % len(episodes)](*self.written)
+        opening = episodes[self.seed % len(episodes)]
+        yield from opening(*self.written)
+        if opening in sequels:
+            yield from sequels[opening](*self.written)
         while True:
             names = self._dice.sample(sorted(self.written), 2)
             if self.is_in_conflict:
                 episode = self._dice.choice([self._any_edit, self._swap, self._give_up])
             else:
                 edits = [self._any_edit, self._fix_address, self._relabel_namespace, self._relabel_node]
-                episode = self._dice.choice([*episodes, *edits * 4])
+                episode = self._dice.choice([*episodes, *edits * 3])
             yield from episode(*names)
 
     def _any_edit(self, name, _other):
@@ -115,9 +124,9 @@ class History:
     def _relabel_node(self, name, _other):
         """Move the node into a new group. A group without its own range stays for the later episodes."""
         version, other = self.written[name], self._other_link_and_range(name)
-        subnet = None if version.is_stable or version.fixed else other["subnet"]
+        subnet = None if version.is_stable else other["subnet"]
         group = OtherNodes(next(self._node_labels), other["parent"], subnet)
-        self._edit(name, other_nodes=group)
+        self._edit(name, other_nodes=group, fixed=0 if subnet else version.fixed)
         yield
         (node,) = self._api.stored("nodes")
         self._set_label("nodes", node["metadata"]["name"], group.label, model.GROUP_VALUE)

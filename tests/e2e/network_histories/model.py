@@ -72,8 +72,15 @@ class Version:
         return IPv4Network((self.subnet, self.prefix))
 
     @property
+    def has_two_subnets(self):
+        return bool(self.other_nodes and self.other_nodes.subnet)
+
+    @property
     def shape(self):
-        routes = (f"203.0.113.0/24 via {self.range[self.gateway]}",) if self.gateway else ()
+        destinations = ["203.0.113.0/24"]
+        if self.has_two_subnets:
+            destinations.insert(0, str(self.relabelled().range))
+        routes = tuple(f"{each} via {self.range[self.gateway]}" for each in destinations if self.gateway)
         return Shape(self.parent, self.is_whole_nic, self.mtu or _PARENT_MTU, (self.range,), routes)
 
     @property

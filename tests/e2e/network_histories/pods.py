@@ -109,7 +109,7 @@ class Pods:
 
         addresses = list(map(ip_interface, view.addresses))
         subnets = tuple(address.network for address in addresses)
-        routes = tuple(route for route in view.routes if route.startswith("203.0.113."))
+        routes = tuple(sorted(route for route in view.routes if " via " in route))
         shape = Shape(parent, view.kind == "veth", view.mtu, subnets, routes)
         return Link(shape, tuple(address.ip for address in addresses))
 
