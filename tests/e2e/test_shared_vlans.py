@@ -1,6 +1,7 @@
 """VLAN Networks that share a device, on a real agent. A kernel without VLAN links fails only at creating them."""
 
 import asyncio
+import json
 
 import pytest
 
@@ -13,9 +14,10 @@ pytestmark = pytest.mark.variation
 
 
 def generated(name, vlan, manager="macvlan"):
-    """Return a Network's fragment and class."""
+    """Return a Network, its fragment and its class."""
     spec = {"type": manager, "parent": "uplink0", "vlan": vlan}
-    return translate({"metadata": {"name": name}, "spec": spec}, objects.DRIVER).objects
+    body = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "Network", "metadata": {"name": name}, "spec": spec}
+    return body, *translate(body, objects.DRIVER).objects
 
 
 def pod(network):
@@ -31,8 +33,8 @@ async def test_a_prepare_waits_for_the_fragment_of_a_further_network_and_refuses
     await trial.until(lambda: len(trial.published()) == 2, "both Networks are offered")
     devices = trial.published()
 
-    fragments, classes = zip(generated("green", 8), generated("late", 9), strict=True)
-    trial.apply(*classes, pod("green"), pod("late"))
+    networks, fragments, classes = zip(generated("green", 8), generated("late", 9), strict=True)
+    trial.apply(*networks, *classes, pod("green"), pod("late"))
     await trial.until(lambda: len(trial.api.list("resourceclaims")) == 2, "the pods are placed")
     await asyncio.sleep(1)  # The kubelet has asked by then.
     trial.apply(*fragments)
@@ -44,3 +46,8 @@ async def test_a_prepare_waits_for_the_fragment_of_a_further_network_and_refuses
     assert not [message for message in failures("green") if "does not serve" in message]
     assert all("VLAN 9 on uplink0 is used by" in message for message in failures("late"))
     assert trial.published() == devices
+
+    await trial.until(lambda: "network.late." in str(trial.api.list("nodereports")), "the node reports the loser")
+    rows = json.loads((await trial.run("status", "--cluster", "-o", "json")).out)["networks"]
+    links = {row["name"]: (row["links"] - row["freeLinks"], row["freeLinks"]) for row in rows}
+    assert [links[name] for name in ("red", "green", "late")] == [(0, 9998), (1, 9998), (1, 0)]

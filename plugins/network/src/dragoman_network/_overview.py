@@ -7,17 +7,19 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from dragoman_hookspecs import Cause, ExplainStatus, InvalidConfig, JsonObject, NetworkSummary, Problem
 from dragoman_kit import entries
+from dragoman_kit.causes import NodeCauses
 from dragoman_kit.commands import kinds, offers
 from dragoman_kit.commands.kinds import NETWORKS
 from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
+from dragoman_kit.offers import Nodes
 from dragoman_kit.wording import some
 from dragoman_network import _needs
 from dragoman_network._in_force import versions_in_force
 from dragoman_network._status import ADVICE, PROGRESSING, READY, in_own_words
 from dragoman_network._stored import Stored, has_lost_label, label_command
-from dragoman_network.translate import translate_as_selected
+from dragoman_network.translate import KEPT_ANNOTATION, translate_as_selected
 
 
 def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Problem | Cause]:
@@ -30,6 +32,7 @@ def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Problem 
         return
     devices = _devices_by_entry(request)
     versions = versions_in_force(request.objects, request.driver)
+    refusing = {} if request.node else _refusing_nodes(request)
 
     @functools.cache  # for the Networks that share their devices
     def usable_devices(selected: tuple[str, ...], mtu: int) -> tuple[tuple[str, str], ...]:
@@ -40,6 +43,8 @@ def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Problem 
         name = network["metadata"]["name"]
         in_force = versions.get(name) or Stored(name, {})
         usable = usable_devices(tuple(in_force.entries), in_force.parameters.get("mtu") or 0)
+        if nodes := refusing.get(name):
+            usable = tuple((node, device) for node, device in usable if node not in nodes)
         if usable or not request.node:
             pool = object_at(in_force.pool, "status")
             counted = {} if request.node else object_at(network, "status")
@@ -104,6 +109,17 @@ def _lost_labels(request: ExplainStatus) -> Iterator[Problem]:
                     message=f"{kind.kind} {name} of network {network} has lost its label, so Dragoman cannot {effect}",
                     advice=f"put the label back: {label_command(kind.kind, name, request.driver)}",
                 )
+
+
+def _refusing_nodes(request: ExplainStatus) -> dict[str, set[str]]:
+    """Return the nodes that refuse each Network's new pods, even if they have its device."""
+    reports = (NodeCauses.of(body, request.driver) for body in request.objects.list(kinds.NODE_REPORTS) or ())
+    nodes = Nodes(filter(None, reports))
+    refusing = defaultdict(set)
+    for fragment in request.objects.list(kinds.CONFIG_FRAGMENTS) or ():
+        if not annotation(fragment, KEPT_ANNOTATION):
+            refusing[annotation(fragment, NETWORK_ANNOTATION)].update(nodes.withholding(fragment["metadata"]["name"]))
+    return refusing
 
 
 def _devices_by_entry(request: ExplainStatus) -> defaultdict[str, list[tuple[str, str, int]]]:

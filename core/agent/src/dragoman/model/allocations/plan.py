@@ -53,6 +53,8 @@ class ClassRefusal:
     reason: str
     may_be_early: bool = False
     """Whether a ConfigFragment that is still on its way would end the refusal."""
+    is_of_network: bool = False
+    """Whether the class is that of one of the device's Networks, so that the cause lies in that Network."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -194,11 +196,15 @@ def _check_classes(claim: Claim, planned: Sequence[PlannedDevice]) -> None:
     """Raise ``UnusableClaim`` if a device is reserved for other classes."""
     for entry in planned:
         allocation = entry.allocation
-        if not allocation.admin_access and (refusal := entry.known.class_refusal(allocation)):
-            raise (EarlyClaim if refusal.may_be_early else UnusableClaim)(
-                f"{titles.device(entry.key.device)} does not serve DeviceClass {allocation.device_class}, which "
-                f"{entry.request_title} of {claim.ref} uses: {refusal.reason}"
-            )
+        if allocation.admin_access or not (refusal := entry.known.class_refusal(allocation)):
+            continue
+        error = EarlyClaim if refusal.may_be_early else UnusableClaim
+        if refusal.is_of_network:
+            raise error(f"network {allocation.device_class} cannot serve {claim.ref}: {refusal.reason}")
+        raise error(
+            f"{titles.device(entry.key.device)} does not serve DeviceClass {allocation.device_class}, which "
+            f"{entry.request_title} of {claim.ref} uses: {refusal.reason}"
+        )
 
 
 def _check_enforced(

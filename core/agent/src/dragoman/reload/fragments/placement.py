@@ -53,6 +53,8 @@ class Placement:
         )
         self._own = {manager.type: own_entries(settings, manager).keys() for manager in managers}
         """The names of the node's own entries, by manager."""
+        self._owners: dict[EntryKey, DefinitionEntry | None] = {}
+        """A cache, because each claim that waits for its fragment asks again and again."""
         self._lost_vlans = LostVlans()
         self._rivalry = Rivalry({}, {}, self._lost_vlans)
         self._last_inputs: object = None
@@ -76,10 +78,12 @@ class Placement:
         if key is None or (added := self._added.get(key)) is None:
             return None
         if of_class := added.by_network.get(allocation.device_class):
-            return self._network_refusal(manager, allocation, of_class)
+            refusal = self._network_refusal(manager, allocation, of_class)
+            return replace(refusal, is_of_network=True) if refusal else None
 
-        entry = DefinitionEntry.of((fragment.object_name, fragment.definition) for fragment in added.fragments)
-        report_as = allocation.parameters.report_as
+        if key not in self._owners:
+            self._owners[key] = DefinitionEntry.of((each.object_name, each.definition) for each in added.fragments)
+        entry, report_as = self._owners[key], allocation.parameters.report_as
         if entry is None or entry.serves(allocation.device_class, report_as.name if report_as else ""):
             return None
         owner = "it belongs to a Multus definition; use that definition's class"
@@ -96,14 +100,14 @@ class Placement:
         self, manager: str, allocation: Allocation, fragments: Sequence[Fragment]
     ) -> ClassRefusal | None:
         """Return why a Network with these fragments for the device cannot serve a new pod, if so."""
-        network, device, vlan = allocation.device_class, allocation.device, allocation.parameters.vlan
+        device, vlan = allocation.device, allocation.parameters.vlan
         if not any(fragment.admits(allocation.claim_namespace) for fragment in fragments):
-            return ClassRefusal(f"network {network} no longer allows namespace {allocation.claim_namespace}")
+            return ClassRefusal(f"it no longer allows namespace {allocation.claim_namespace}")
 
         is_shared = shares_vlans(device)
         fragment = next((each for each in fragments if not is_shared or each.vlan == vlan), None)
         if fragment is None:
-            reason = f"network {network} does not have VLAN {vlan or 0} on this node; if that lasts, recreate the pod"
+            reason = f"it does not have VLAN {vlan or 0} on this node; if that lasts, recreate the pod"
             return ClassRefusal(reason, may_be_early=True)
         if conflict := self._lost_vlans.conflict(fragment, device):
             return ClassRefusal(f"{conflict}; change the VLAN or the type of one of the two, and recreate the pod")
