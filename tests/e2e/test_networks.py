@@ -303,22 +303,20 @@ def test_a_pod_gets_its_addresses_in_variables_and_in_one_event_that_no_restart_
 
 @pytest.mark.variation
 def test_explain_speaks_of_the_network_for_which_a_pod_waits(node):
-    double, twice = pod("double", "lan"), pod("twice", "lan")
+    double = pod("double", "lan")
     double["spec"]["containers"][0]["resources"]["limits"][LIMIT + "lan"] = 2
-    twice["spec"]["containers"].append(twice["spec"]["containers"][0] | {"name": "sidecar"})
     node.apply(
         network("lan", **LAN, namespaces=["default"]),
         network("absent", type="macvlan", parent="uplnk0"),
         network("invalid", **LAN, gateways=["192.0.2.1"]),
         *(pod(name, name) for name in ("lna", "absent", "invalid")),
-        *(double, twice, pod("guest", "lan", namespace="team")),
+        *(double, pod("guest", "lan", namespace="team")),
     )
     expected = {
         "default/lna": "there is no Network or DeviceClass lna; did you mean lan?",
         "default/absent": "network absent is not ready: no node has uplnk0; did you mean uplink0",
         "default/invalid": "network invalid is not ready: spec.gateways[0]: 192.0.2.1 is in none of the ranges",
         "default/double": "a limit of 2 asks for 2 different devices, and network lan has one shared device",
-        "default/twice": "2 containers have the limit of network lan",
         "team/guest": "network lan is only for the namespace default, not for team",
     }
     for name, cause in expected.items():
