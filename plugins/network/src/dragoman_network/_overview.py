@@ -115,7 +115,7 @@ def _refusing_nodes(request: ExplainStatus) -> dict[str, set[str]]:
     """Return the nodes that refuse each Network's new pods, even if they have its device."""
     reports = (NodeCauses.of(body, request.driver) for body in request.objects.list(kinds.NODE_REPORTS) or ())
     nodes = Nodes(filter(None, reports))
-    refusing = defaultdict(set)
+    refusing: defaultdict[str, set[str]] = defaultdict(set)
     for fragment in request.objects.list(kinds.CONFIG_FRAGMENTS) or ():
         if not annotation(fragment, KEPT_ANNOTATION):
             refusing[annotation(fragment, NETWORK_ANNOTATION)].update(nodes.withholding(fragment["metadata"]["name"]))
