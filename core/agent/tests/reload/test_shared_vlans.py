@@ -7,12 +7,13 @@ import pytest
 import dragoman_ipvlan
 import dragoman_macvlan
 import dragoman_vlan
+from dragoman.model.causes import warnings_of
 from dragoman.reload.fragments.composition import compose
 from dragoman.reload.fragments.fragment import essentials, parse
 from dragoman.reload.fragments.placement import Placement
 from dragoman.settings import Settings
 from dragoman.settings.installed import Installed
-from dragoman.status.node_report.causes import _MAX_CAUSES
+from dragoman.status.node_report.causes import _MAX_CAUSES, device_causes
 from dragoman_hookspecs import Allocation, Device, Inventory, Parameters
 from dragoman_kit import generated
 from dragoman_kit.networks import RIVALS_ANNOTATION
@@ -63,6 +64,9 @@ class Node:
         lists = self._placement.adjust(listed, [each.row() for each in running], None).values()
         self.devices = [device for listing in lists for device in listing.devices]
         self.causes = [cause for listing in lists for cause in listing.causes]
+        warnings = [warning for listing in lists for warning in warnings_of(listing)]
+        reported = device_causes(None, [], [], warnings, self._placement.refused_fragments())
+        self._withheld = {name for group in reported.withheld for name in group.entries}
 
     def refusal(self, version):
         allocation = Allocation(
@@ -78,7 +82,7 @@ class Node:
         return self._placement.class_refusal(version.manager, allocation)
 
     def reports(self, version):
-        return any(version.fragment["metadata"]["name"] in cause.entries for cause in self.causes)
+        return version.fragment["metadata"]["name"] in self._withheld
 
 
 RED, GREEN = Version("red", "macvlan", 7), Version("green", "macvlan", 8)
@@ -130,9 +134,10 @@ def test_the_device_serves_no_other_class_or_vlan_until_its_fragment_has_come(st
     assert Node(RED, stranger).refusal(stranger) is None
 
 
-def test_more_losers_than_a_report_has_causes_are_all_reported():
-    vlans = range(1, _MAX_CAUSES + 5)
-    losers = [Version(f"late{vlan}", "macvlan", vlan) for vlan in vlans]
-    node = Node(*(Version(f"early{vlan}", "ipvlan", vlan) for vlan in vlans), *losers)
+@pytest.mark.parametrize("winner", ["ipvlan", "macvlan"], ids=["of another type", "rival"])
+def test_more_losers_than_a_report_has_causes_are_all_reported(winner):
+    vlans = range(1, 2 * _MAX_CAUSES)
+    losers = [Version(f"late{vlan}", "macvlan", vlan, rivals=f"early{vlan}") for vlan in vlans]
+    node = Node(*(Version(f"early{vlan}", winner, vlan, rivals=f"late{vlan}") for vlan in vlans), *losers)
     assert len(node.causes) < _MAX_CAUSES
     assert all(map(node.reports, losers))

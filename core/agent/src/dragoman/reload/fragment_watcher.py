@@ -112,14 +112,17 @@ class Fragments:
         return [pool for fragment in self._in_force.fragments for pool in fragment.pools]
 
     def withheld_entries(self) -> Mapping[str, ReportedProblem]:
-        """Return why entries that were to be added to the settings reach no manager, by their name."""
+        """Return why entries that were to be added to the settings reach no manager, by their name.
+
+        A Network that the node refuses is among them, by the name of its fragment.
+        """
         settings = self._live.now
         composition = self._in_force.compose(settings)
         managers = {
             each.manager.type: each.manager for fragment in self._in_force.fragments for each in fragment.entries
         }
         unusable = {type_ for type_, manager in managers.items() if not is_usable(settings, manager)}
-        reasons: dict[str, ReportedProblem] = {}
+        reasons = self._in_force.placement(settings).refused_fragments()
         for fragment in self._in_force.fragments:
             # ``unknown`` are the fragment's settings keys that no installed manager reads.
             for key in fragment.unknown:

@@ -14,11 +14,12 @@ from typing import Final
 
 from dragoman.model.allocations.plan import ClassRefusal
 from dragoman.model.allocations.records import AllocationRow
-from dragoman.model.causes import text_only_warnings
+from dragoman.model.causes import devices_not_offered, facts_of, text_only_warnings
 from dragoman.model.devices.host_links import LinkUsage, Topology, host_conflict, moved_link
 from dragoman.model.devices.pools import PoolConfig, PoolFilter, PoolIndex, assign, matches
 from dragoman.reload.fragments.composition import Composition, EntryKey, own_entries
 from dragoman.reload.fragments.fragment import Fragment, entry_classes
+from dragoman.reload.fragments.refusals import Refusals
 from dragoman.reload.fragments.rivals import Rivalry
 from dragoman.reload.fragments.shared_vlans import LostVlans
 from dragoman.settings import Settings
@@ -29,6 +30,7 @@ from dragoman_kit.causes import not_offered
 from dragoman_kit.entries import ATTRIBUTE
 from dragoman_kit.managers._occupancy import Occupancy
 from dragoman_kit.networks import DefinitionEntry, may_serve_several, shares_vlans
+from dragoman_kit.reports import ReportedProblem
 
 DEFAULT_POOL: Final = PoolConfig(name=FRAGMENTS_POOL, filter=PoolFilter())
 """The pool of a fragment's device that matches none of that fragment's pools. No other pool can have this name."""
@@ -57,6 +59,7 @@ class Placement:
         """A cache, because each claim that waits for its fragment asks again and again."""
         self._lost_vlans = LostVlans()
         self._rivalry = Rivalry({}, {}, self._lost_vlans)
+        self._refusals = Refusals()
         self._last_inputs: object = None
         self._last_result: Lists = {}
         """The result of the last ``adjust``, which is valid while its inputs are unchanged."""
@@ -127,6 +130,13 @@ class Placement:
             self._last_inputs = inputs
         return self._last_result
 
+    def refused_fragments(self) -> dict[str, ReportedProblem]:
+        """Return why Networks have no usable parent according to the last ``adjust``, by the fragment's name."""
+        refused: dict[str, ReportedProblem] = {}
+        for cause, names in self._refusals.withheld():
+            refused |= dict.fromkeys(names, devices_not_offered(cause.evidence, facts_of(cause)))
+        return refused
+
     def _key(self, device: Device, manager: str) -> EntryKey | None:
         """Return the key of the added entry that the device comes from, or None for one of the node's own.
 
@@ -169,7 +179,8 @@ class Placement:
         held_names = {row.key.device for row in held}
         for key, devices in admitted.items():
             kept[key[0]] += self._rivalry.offered(key, devices, held_names)
-        for manager, cause in (*self._lost_vlans.causes(), *self._rivalry.causes()):
+        self._refusals = Refusals((*self._lost_vlans.refusals(), *self._rivalry.refusals()))
+        for manager, cause in self._refusals.causes():
             causes[manager].append(cause)
         return {
             manager: self._listing(manager, listing, kept[manager], causes[manager])

@@ -7,14 +7,17 @@ whether two of them have the same parent. Then the one that asked last loses, as
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from dragoman.model.claims.static_addresses import device_link
 from dragoman.reload.fragments.composition import Added, EntryKey
 from dragoman.reload.fragments.fragment import Fragment
+from dragoman.reload.fragments.refusals import Refusal
 from dragoman.reload.fragments.shared_vlans import LostVlans
-from dragoman_hookspecs import Device, Problem
-from dragoman_kit.causes import not_offered
+from dragoman_hookspecs import Device
+
+_ADVICE: Final = "change a range, the parent or the VLAN, or set addressPool.allowOverlap in both"
+_GENERAL_EVIDENCE: Final = f"another network assigns the same addresses on that parent; {_ADVICE}"
 
 
 class _Wire(NamedTuple):
@@ -77,18 +80,13 @@ class Rivalry:
             if device.name in held or not all(self.refusal(fragment, key[0], device) for fragment in fragments)
         ]
 
-    def causes(self) -> Iterator[tuple[str, Problem]]:
-        """Yield the manager and the cause for each loss. A fragment without any parent counts as a withheld entry."""
-        keys: defaultdict[tuple[str, str, str], list[str]] = defaultdict(list)
+    def refusals(self) -> Iterator[Refusal]:
+        """Yield each loss of a wire."""
         for (manager, fragment), wires in self._wires.items():
             winners = self._networks[fragment.network].winners
-            withheld = [fragment.object_name] if wires <= winners.keys() else []
             for wire in sorted(wires & winners.keys()):
-                keys[manager, fragment.network, _evidence(winners[wire], wire.parent)] += withheld
-
-        for (manager, network, evidence), entries in keys.items():
-            headline = f"{manager} devices of network {network} are not offered"
-            yield manager, not_offered("EntryConflict", headline, evidence, entries=entries)
+                evidence = _evidence(winners[wire], wire.parent)
+                yield Refusal(manager, fragment, evidence, _GENERAL_EVIDENCE, is_total=wires <= winners.keys())
 
     def _add(self, manager: str, fragment: Fragment, wires: set[_Wire]) -> None:
         network = self._networks[fragment.network]
@@ -108,5 +106,4 @@ def _parent(manager: str, device: Device) -> str:
 
 
 def _evidence(winner: str, parent: str) -> str:
-    advice = "change a range, the parent or the VLAN, or set addressPool.allowOverlap in both"
-    return f"network {winner} assigns the same addresses on {parent}; {advice}"
+    return f"network {winner} assigns the same addresses on {parent}; {_ADVICE}"

@@ -8,17 +8,14 @@ Such a device offers all VLANs, and each Network's fragment names the one that i
     3        green      macvlan    8       it has the device of red, which stays; its new pods are refused
 """
 
-from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from typing import Final, NamedTuple
 
 from dragoman.reload.fragments.fragment import Fragment
-from dragoman_hookspecs import Device, Problem
-from dragoman_kit.causes import not_offered
-from dragoman_kit.wording import some
+from dragoman.reload.fragments.refusals import Refusal
+from dragoman_hookspecs import Device
 
-_MOST_DETAILED: Final = 8
-"""A NodeReport holds few causes, but many names for each. So further Networks get one cause together."""
+_GENERAL_EVIDENCE: Final = "its VLAN is used for another type of link on that parent"
 
 
 class _Loss(NamedTuple):
@@ -44,17 +41,7 @@ class LostVlans:
         """Return why the fragment's Network cannot use its VLAN on the device, or ""."""
         return self._losses[fragment].conflicts.get(device.name, "") if fragment in self._losses else ""
 
-    def causes(self) -> Iterator[tuple[str, Problem]]:
-        """Yield the manager and the cause of each loss. A fragment without any parent counts as a withheld entry."""
-        groups: defaultdict[tuple[str, str], list[Fragment]] = defaultdict(list)
-        for position, (fragment, loss) in enumerate(self._losses.items()):
-            evidence = "its VLAN is used for another type of link on that parent"
-            if position < _MOST_DETAILED:
-                evidence = "; ".join(loss.conflicts.values())
-            groups[loss.manager, evidence].append(fragment)
-
-        for (manager, evidence), fragments in groups.items():
-            networks = some(list(dict.fromkeys(fragment.network for fragment in fragments)))
-            keys = [fragment.object_name for fragment in fragments if self._losses[fragment].is_total]
-            headline = f"{manager} devices of network {networks} are not offered"
-            yield manager, not_offered("EntryConflict", headline, evidence, entries=keys)
+    def refusals(self) -> Iterator[Refusal]:
+        """Yield the losses, in the order of precedence."""
+        for fragment, loss in self._losses.items():
+            yield Refusal(loss.manager, fragment, "; ".join(loss.conflicts.values()), _GENERAL_EVIDENCE, loss.is_total)
