@@ -1,7 +1,7 @@
 """The node changes behind the agent's back."""
 
 import asyncio
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import pytest
 
@@ -183,3 +183,23 @@ async def test_rows_are_synced_before_side_effects_and_answers(node):
     await node.unprepare(claim)
     hook()
     assert unsynced == [False] * 4
+
+
+async def test_a_lost_link_of_one_vlan_leaves_a_shared_device_healthy_and_returns_when_its_parent_does(node):
+    manager = node.hooks.fakes["dummy"]
+    device = manager.inventory.devices[0]
+    attributes = {**device.attributes, "entry": "network-shared-vlans-macvlan-0123456789"}
+    shared = replace(device, attributes=attributes, private={"vlans": ["1-4094"]})
+    manager.inventory = replace(manager.inventory, devices=(shared,))
+    await prepared(node)
+
+    manager.answers["recover_devices"] = lambda _: [Recovered(outcome=Recovery.LOST, message="no parent")]
+    node = node.restart()
+    await node.recover()
+    await node.clock.advance(300)  # so that the next attempt is far away
+    assert ([row.failure for row in node.ledger.allocations()], node.lost) == (["no parent"], {})
+
+    manager.answers.clear()
+    node.engine.retry_now()
+    await node.clock.settle()
+    assert [row.failure for row in node.ledger.allocations()] == [""]

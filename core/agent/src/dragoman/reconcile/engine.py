@@ -61,7 +61,8 @@ class Engine:
         if self.workers.draining:
             return
         self.verifier.wakeup.set()
-        self.workers.request(uid for uid, worker in self.workers.items() if worker.retry and worker.reporter.unhealthy)
+        workers = self.workers.items()
+        self.workers.request(uid for uid, worker in workers if worker.retry and worker.reporter.has_lost_device)
 
     def users(self, device: str) -> list[tuple[Sandbox, str]]:
         """Return the pod sandboxes that have the device now, each with what messages call it there."""

@@ -76,6 +76,8 @@ class Reporter:
         """Why a sandbox lacks devices of the claim, by sandbox id."""
         self.unhealthy: dict[str, str] = {}
         """Why a device is unhealthy, by its name."""
+        self.has_lost_device = False
+        """Whether a device is lost or broken, also one that stays healthy for the pods of other VLANs."""
         self.warnings: dict[AllocationKey, Sequence[Problem]] = {}
         """What managers find wrong with devices that work."""
         self._announced: dict[AllocationKey, Sequence[Problem]] = {}
@@ -210,11 +212,12 @@ class Reporter:
         # pods, so a share counts only if the manager has confirmed the loss (``row.failure``).
         faulty = {*self._lost, *self._drifted}
         unhealthy_rows = [row for row in rows if row.failure or (row.key in faulty and not row.key.share_id)]
+        self.has_lost_device = bool(unhealthy_rows) and are_prepared(rows)
         # The cause may lie in one Network's VLAN, so its loss is no reason to stop those of the other VLANs.
         unhealthy = {
             row.key.device: self.problems.get(row.key, row.failure)
             for row in unhealthy_rows
-            if are_prepared(rows) and not shares_vlans(row.device)
+            if self.has_lost_device and not shares_vlans(row.device)
         }
         if unhealthy != self.unhealthy:
             self.unhealthy = unhealthy
