@@ -1,8 +1,8 @@
 """Counts each Network's nodes and free addresses, and paces the writes of those counts.
 
 One node that joins changes the counts of every Network. So while a Network stays ready, they are written a few a
-second, by a queue of their own, and no edit waits for them. Any other change of a status is written at once, together
-with the present counts.
+second, by a queue of their own, and no edit waits for them. So they are if it stays unready with the same message. Any
+other change of a status is written at once, together with the present counts.
 """
 
 import logging
@@ -54,6 +54,8 @@ class Counts:
 
         self._networks: dict[str, Translation] = {}
         self._by_entry = controllers.Index[str, Translation](lambda _, network: network.entries)
+        self._counted: dict[str, Availability | None] = {}
+        """What the nodes showed at the last ``of``, or None during it. Other Networks' statuses have no counts."""
         self._lagging: OrderedDict[str, None] = OrderedDict()
         """The Networks whose counts may have changed, in the order of their turns."""
         self._next_write = 0.0
@@ -63,13 +65,15 @@ class Counts:
 
     def follow(self, name: str, network: Translation | None) -> None:
         """Set the version of a Network that is to be counted, or None."""
+        self._counted.pop(name, None)
         self._by_entry.update(name, self._networks.pop(name, None), network)
         if network:
             self._networks[name] = network
 
     def of(self, network: Translation) -> Availability:
         """Return what the nodes and the pool show of a Network now."""
-        verdict, counts = self.coverage.of(network)
+        self._counted[network.name] = None
+        verdict, counts = self._counted[network.name] = self.coverage.of(network)
         if verdict.reason == READY and (network.pool or network.spec.routes) and not self._watches.services.synced:
             verdict = Verdict(READY, "; ".join(filter(None, (verdict.message, _SERVICES_UNKNOWN))))
         pool_status = object_at(self._watches.stored(network.name).pool, "status") if network.pool else {}
@@ -80,9 +84,12 @@ class Counts:
         """If the Network stays ready, have its counts written in their turn, and return True."""
         if not (verdict.reason == READY and is_shown_ready(body)):
             return False
-        self._lagging[body["metadata"]["name"]] = None
-        self._write_soon()
+        self._lag(body["metadata"]["name"])
         return True
+
+    def _lag(self, name: str) -> None:
+        self._lagging[name] = None
+        self._write_soon()
 
     def _offers_changed(self, entry: str) -> None:
         self.coverage.offers_changed(entry)
@@ -102,8 +109,18 @@ class Counts:
     def _check_entry(self, entry: str) -> None:
         for network in self._by_entry.get(entry):
             body = self._watches.networks.first(network.name)
-            if not (body and is_shown_ready(body) and self.postpone(body, self.coverage.of(network).verdict)):
-                self._reconcile(network.name)
+            if body and is_shown_ready(body):
+                if not self.postpone(body, self.coverage.of(network).verdict):
+                    self._reconcile(network.name)
+            elif network.name in self._counted:
+                self._check_unready(network)
+
+    def _check_unready(self, network: Translation) -> None:
+        before, now = self._counted.get(network.name), self.coverage.of(network)
+        if before is None or before.verdict != now.verdict:
+            self._reconcile(network.name)
+        elif before.counts != now.counts:
+            self._lag(network.name)
 
     def _write_soon(self) -> None:
         self._write_queue.add("the counts of Networks", after=self._next_write - time.monotonic())
@@ -122,10 +139,14 @@ class Counts:
             self._write_soon()
 
     def _refresh(self, name: str) -> bool:
-        # A Network that fails one of these tests is about to be reconciled.
         body, network = self._watches.networks.first(name), self._networks.get(name)
-        if not (body and network and is_shown_ready(body)):
-            return False
+        if not (body and network):
+            return False  # It is about to be reconciled.
+        if not is_shown_ready(body):
+            counted = self._counted.get(name)
+            if is_outdated := counted is not None and counted != self.coverage.of(network):
+                self._reconcile(name)
+            return is_outdated
         availability = self.of(network)
         return availability.verdict.reason == READY and self._write(body, availability)
 

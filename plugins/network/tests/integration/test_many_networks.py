@@ -3,6 +3,7 @@
 import time
 
 from dragoman_kit import generated
+from dragoman_kit.timestamps import format_time
 from dragoman_network._counts import WRITES_PER_SECOND
 from plugins.network.tests.integration.world import DRIVER
 
@@ -59,3 +60,28 @@ async def test_edits_and_readiness_do_not_wait_for_lagging_counts(world, monkeyp
             world.api.delete("resourceslices", node)
         await world.until(lambda: all(world.ready(name)["reason"] == "NotOffered" for name in NAMES))
         assert shown_nodes(world) == [0] * len(NAMES)
+
+
+async def test_a_joining_node_that_leaves_networks_unready_for_the_same_cause_is_counted_in_turn(world, monkeypatch):
+    def join(node):
+        head = {"apiVersion": generated.API_VERSION, "kind": "NodeReport", "metadata": {"name": node}}
+        body = world.api.create(head | {"spec": {"driver": DRIVER, "nodeName": node}})
+        world.api.update_status(body | {"status": {"renewTime": format_time(time.time()), "links": ["eth0"]}})
+
+    def selected_nodes():
+        return sorted(world.api.get("networks", name).get("status", {}).get("selectedNodes", 0) for name in NAMES)
+
+    monkeypatch.setattr("dragoman_network._counts.WRITES_PER_SECOND", 1e-6)  # so the second turn never comes
+    join("a")
+    for name in NAMES:
+        world.define(OWN_DEVICE, name)
+    async with world.controller():
+        await world.until(lambda: selected_nodes() == [1] * len(NAMES))
+        await world.settle(OWN_DEVICE, "earlier")  # It is reconciled after all that is queued.
+        join("b")
+        await world.until(lambda: 2 in selected_nodes())
+        await world.settle(OWN_DEVICE, "later")
+        assert 1 in selected_nodes()
+
+        publish(world, "a")
+        await world.until(lambda: all(world.ready(name)["reason"] == "Ready" for name in NAMES))
