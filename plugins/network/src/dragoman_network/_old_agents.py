@@ -8,7 +8,7 @@ Networks back would rewrite the slices of all nodes.
 import logging
 import re
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from typing import Final, NamedTuple
 
 from dragoman_hookspecs import JsonObject
@@ -20,6 +20,8 @@ from dragoman_kit.wording import some
 _FIRST_THAT_SHARES: Final = (0, 1, 9)
 _PACKAGES: Final = frozenset({"dragoman-macvlan", "dragoman-ipvlan", "dragoman-bridge"})
 """A report has only the versions of plugins. These are released together with the agent."""
+_LONGEST_OUTAGE: Final = 3600
+"""Seconds. A report that was older than this when the controller started is that of an agent which is gone."""
 _KEY: Final = "the agents' releases"
 
 
@@ -27,8 +29,9 @@ class OldAgent(NamedTuple):
     """An agent of such a release, according to its NodeReport."""
 
     node: str
-    expires: float
-    """When it counts as dead unless it renews the report, in seconds since the epoch."""
+    renewed: float
+    """When it last wrote the report, in seconds since the epoch."""
+    valid_seconds: float
 
     @classmethod
     def of(cls, body: JsonObject, driver: str) -> OldAgent | None:
@@ -36,7 +39,15 @@ class OldAgent(NamedTuple):
         if not any(map(_is_old, objects_at(body, "status", "chain", "plugins"))):
             return None
         report = next(NodeReport.all_in([body], driver), None)
-        return cls(report.node, report.heartbeat.time + report.valid_seconds) if report else None
+        return cls(report.node, report.heartbeat.time, report.valid_seconds) if report else None
+
+    def expiry(self, watched_since: float) -> float:
+        """Return when it counts as dead unless it renews the report.
+
+        An outage of the API server lets all reports expire, and restarts the controller. So the time counts from then.
+        """
+        may_be_cut_off = self.renewed > watched_since - _LONGEST_OUTAGE
+        return (max(self.renewed, watched_since) if may_be_cut_off else self.renewed) + self.valid_seconds
 
 
 class OldAgents:
@@ -50,6 +61,7 @@ class OldAgents:
         self._logger = logger
         self._on_gone = on_gone
         self._is_awaited = False
+        self._started = time.time()
         agents.listeners.append(lambda _: self.queue.add(_KEY, after=1))
 
     def are_live(self) -> bool:
@@ -64,15 +76,21 @@ class OldAgents:
 
     def _live(self) -> list[OldAgent]:
         now = time.time()
-        return [agent for agent in self._agents.get(None) if agent.expires > now]
+        return [agent for agent in self._agents.get(None) if agent.expiry(self._started) > now]
 
     def _check(self, _key: str) -> None:
         if live := self._live():
             # No event marks the expiry of a report.
-            self.queue.add(_KEY, after=max(agent.expires for agent in live) - time.time())
+            self.queue.add(_KEY, after=max(agent.expiry(self._started) for agent in live) - time.time())
         elif self._is_awaited:
             self._is_awaited = False
             self._on_gone()
+
+
+def any_live(reports: Iterable[JsonObject], driver: str) -> bool:
+    """Return whether a command is to expect that the controller waits for the agent of one of these NodeReports."""
+    agents = filter(None, (OldAgent.of(body, driver) for body in reports))
+    return any(agent.renewed + agent.valid_seconds > time.time() for agent in agents)
 
 
 def _is_old(group: JsonObject) -> bool:

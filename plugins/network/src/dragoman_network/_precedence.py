@@ -34,8 +34,7 @@ def rank(body: JsonObject, link: Link, stored: Stored, *, has_new_rival: bool = 
     same = stored.objects.get(("ConfigFragment", link.fragment["metadata"]["name"]))
     earlier = [same] if same and not annotation(same, KEPT_ANNOTATION) else []
     earlier += [fragment for fragment in stored.in_force().fragments if _covers(fragment, link.fragment)]
-    has_same_vlan = annotation(link.fragment, VLAN_ANNOTATION) in ("", str(stored.parameters.get("vlan")))
-    if stored.device_class and link.entry in stored.entries and has_same_vlan:
+    if stored.device_class and link.entry in stored.entries and stored.has_vlan_of(link.fragment):
         earlier.append(stored.device_class)  # in case somebody has deleted the fragment
     for holder in () if has_new_rival else earlier:
         if found := _RANK.match(annotation(holder, PRECEDENCE_ANNOTATION)):

@@ -20,7 +20,7 @@ from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.offers import Absence, Diagnosis, Lack, Need, Offer, diagnose
 from dragoman_kit.wording import some
-from dragoman_network import _needs, _services
+from dragoman_network import _entries, _needs, _old_agents, _services
 from dragoman_network._in_force import entries_in_force
 from dragoman_network._links import Link
 from dragoman_network._ranges import PoolInUse
@@ -52,7 +52,7 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
             yield Consequence(text=f"network {name} would not be served: the {kind} {name} is hand-written; {advice}")
         else:
             # The command has refused an invalid Network.
-            network = translate(after[name], request.driver)
+            network = translate(after[name], request.driver, may_share=cluster.may_share(name))
             if faults := list(_services.faults(network.spec, cluster.service_ranges)):
                 yield Consequence(text=f"network {name} would be refused: {InvalidConfig(faults)}")
                 continue
@@ -62,7 +62,7 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
                 yield Consequence(text=f"network {name} changes for new pods; {kept}")
             obstacles = (text for link in network.links for text in cluster.obstacles(link))
             grouping = cluster.grouping(network, before.get(name))
-            texts = (*cluster.withdrawals(name), *cluster.offers(network), *obstacles, *grouping)
+            texts = (*cluster.withdrawals(name, network.entries), *cluster.offers(network), *obstacles, *grouping)
             yield from (Consequence(text=text) for text in texts)
     yield from _lost_namespaces(request, before, after)
 
@@ -85,7 +85,6 @@ class _Cluster:
         self._driver = request.driver
         self._survey = Survey(request.objects_after, request.driver)
         self._entries_before = entries_in_force(request.objects_before, request.driver)
-        self._entries_after = entries_in_force(request.objects_after, request.driver)
 
     def taken_by(self, network: JsonObject) -> str:
         """Return the kind of the hand-written object that has the Network's name, or ""."""
@@ -97,15 +96,19 @@ class _Cluster:
                 return kind.kind
         return ""
 
+    def may_share(self, name: str) -> bool:
+        """Return whether the controller would let a Network share a device with other VLANs."""
+        return any(map(_entries.has_shared_vlans, self._entries_before[name])) or not self._has_old_agents
+
     def rivals(self, network: Translation) -> Iterator[str]:
         """Yield the Networks that would assign the same addresses, unless their nodes or parents differ."""
         if network.assignment and (rivals := network.assignment.rivals(self._assignments)):
             clash = f"network {network.name} has addresses of network {some(sorted(rivals))}"
             yield f"{clash}, so a node that has them on one parent would refuse the one that asked last"
 
-    def withdrawals(self, name: str) -> Iterator[str]:
+    def withdrawals(self, name: str, new_entries: Collection[str] = ()) -> Iterator[str]:
         """Yield the devices that a Network has now, and would lose."""
-        for entry in sorted(self._entries_before[name] - self._entries_after[name]):
+        for entry in sorted(self._entries_before[name].difference(new_entries)):
             if devices := self._devices[entry]:
                 nodes, names = _nodes({node for node, _ in devices}), some(sorted({name for _, name in devices}), 6)
                 yield f"devices that network {name} no longer offers on {nodes}: {names}"
@@ -187,6 +190,10 @@ class _Cluster:
         return [
             subnet for body in self._objects.list(kinds.SERVICE_CIDRS) or () for subnet in _services.ranges_in(body)
         ]
+
+    @cached_property
+    def _has_old_agents(self) -> bool:
+        return _old_agents.any_live(self._objects.list(kinds.NODE_REPORTS) or (), self._driver)
 
     @cached_property
     def _assignments(self) -> list[Assignment]:

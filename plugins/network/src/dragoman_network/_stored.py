@@ -12,7 +12,7 @@ from typing import Final
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.generated import annotation, fragment_entries
 from dragoman_kit.json_access import object_at, objects_at, text_at
-from dragoman_kit.networks import NETWORK_ANNOTATION, NETWORK_ENTRY, RIVALS_ANNOTATION
+from dragoman_kit.networks import NETWORK_ANNOTATION, NETWORK_ENTRY, RIVALS_ANNOTATION, VLAN_ANNOTATION
 from dragoman_network.translate import DRIVER_LABEL, KEPT_ANNOTATION
 
 UID_ANNOTATION: Final = "network.dragoman.dev/uid"
@@ -63,13 +63,18 @@ class Stored:
         current = (fragment for fragment in self.fragments if not annotation(fragment, KEPT_ANNOTATION))
         return {name for fragment in current for name in annotation(fragment, RIVALS_ANNOTATION).split(",") if name}
 
+    def has_vlan_of(self, fragment: JsonObject) -> bool:
+        """Return False if a fragment shares its entry with other VLANs, and asks for another one than the class."""
+        return annotation(fragment, VLAN_ANNOTATION) in ("", str(self.parameters.get("vlan")))
+
     def in_force(self) -> Stored:
         """Return the objects that new pods get."""
         entries, has_pool = self.entries, text_at(self.parameters, "addressFrom", "pool") == self.name
 
         def is_in_force(kind: str, body: JsonObject) -> bool:
             if kind == "ConfigFragment":
-                return not entry_names(body).isdisjoint(entries) and not annotation(body, KEPT_ANNOTATION)
+                is_selected = not entry_names(body).isdisjoint(entries) and self.has_vlan_of(body)
+                return is_selected and not annotation(body, KEPT_ANNOTATION)
             return kind == "DeviceClass" or has_pool
 
         return Stored(self.name, {key: body for key, body in self.objects.items() if is_in_force(key[0], body)})

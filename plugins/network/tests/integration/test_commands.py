@@ -3,12 +3,14 @@
 import asyncio
 import json
 import tarfile
+import time
 
 import pytest
 import yaml
 from click.testing import CliRunner
 
 from dragoman.cli.main import main
+from dragoman_kit.timestamps import format_time
 from dragoman_network.translate import translate
 from dragoman_testkit import objects
 from dragoman_testkit.objects import DRIVER
@@ -135,10 +137,10 @@ def test_correct_files_pass_with_any_driver_and_only_they_are_counted():
     assert (result.exit_code, result.output) == (0, "4 checked, 0 faults\n")
 
 
-def served(body):
+def served(body, **options):
     """Yield a Network and its objects, with a node that offers it and a pod that uses it."""
     body = body | {"metadata": body["metadata"] | {"creationTimestamp": "2020-01-01T00:00:00Z", "generation": 1}}
-    translation = translate(body, DRIVER)
+    translation = translate(body, DRIVER, **options)
     yield body | {"status": {"observedGeneration": 1}}
     for manifest in translation.objects:
         manifest["metadata"]["creationTimestamp"] = body["metadata"]["creationTimestamp"]
@@ -253,6 +255,16 @@ async def test_a_preview_names_the_nodes_that_would_lose_a_network(cluster):
     settings = {"deviceManagerConfigs": {"macvlan": {"enabled": False}}}
     _, output = await run("config diff -", named("dragoman.dev/v1alpha1", "NodeConfig", "a", spec=settings))
     assert "network lan is left without devices on node a" in output
+
+
+@pytest.mark.parametrize("may_share", [False, True])
+async def test_beside_an_old_agent_a_preview_leaves_a_vlan_network_its_device(cluster, may_share):
+    plugins = [{"version": "0.1.8", "state": "loaded", "packages": {"macvlan": "dragoman-macvlan"}}]
+    status = {"renewTime": format_time(time.time()), "validSeconds": 3600, "chain": {"plugins": plugins}}
+    old = named("dragoman.dev/v1alpha1", "NodeReport", "b", spec={"nodeName": "b", "driver": DRIVER}, status=status)
+    run = cluster(*served(network(vlan=7), may_share=may_share), old)
+    _, output = await run("config diff -", network(vlan=7, podIfName="data"))
+    assert ("network lan changes for new pods" in output, "devices" in output) == (True, False), output
 
 
 async def test_a_preview_shows_what_each_node_gets_of_the_groups(cluster):

@@ -3,26 +3,29 @@
 import time
 import uuid
 
+import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
 from dragoman_kit import generated
 from dragoman_kit.networks import VLAN_ANNOTATION
 from dragoman_kit.timestamps import format_time
 from dragoman_network._stored import Stored, by_key
+from dragoman_network.translate import translate
 from dragoman_testkit import objects
 from plugins.network.tests.integration.world import DRIVER
 
 TAGGED = {"type": "macvlan", "parent": "eth1", "vlan": 7}
 
 
-def report(world, node, version, valid_seconds=3600):
+def report(world, node, version, valid_seconds=3600, age=0):
     head = {"apiVersion": generated.API_VERSION, "kind": "NodeReport", "metadata": {"name": node}}
     body = world.find("nodereports", node) or world.api.create(head | {"spec": {"driver": DRIVER, "nodeName": node}})
     plugins = [
         {"version": version, "state": "loaded", "packages": {"macvlan": "dragoman-macvlan"}},
         {"version": "0.0.1", "state": "loaded", "packages": {"acme": "acme-plugin"}},
     ]
-    status = {"renewTime": format_time(time.time()), "validSeconds": valid_seconds, "chain": {"plugins": plugins}}
+    renewed = format_time(time.time() - age)
+    status = {"renewTime": renewed, "validSeconds": valid_seconds, "chain": {"plugins": plugins}}
     world.api.update_status(body | {"status": status})
 
 
@@ -86,3 +89,23 @@ async def test_a_former_vlan_stays_reserved_only_for_the_pods_that_have_it_and_a
 
         world.api.delete("resourceclaims", "old", "a")
         await world.until(lambda: ranks(world).keys() == {"8"})
+
+
+@pytest.mark.parametrize(("age", "shares"), [(600, False), (86400, True)])
+async def test_after_an_outage_an_old_agent_gets_time_to_report_again(world, age, shares):
+    report(world, "a", "0.1.8", valid_seconds=300, age=age)
+    async with world.controller():
+        await world.settle(TAGGED)
+        await world.settle(TAGGED | {"vlan": 8}, "blue")
+        assert (selected(world) == selected(world, "blue")) == shares
+
+
+async def test_a_refused_edit_keeps_only_the_vlan_in_force_reserved(world):
+    async with world.controller():
+        await world.settle(TAGGED)
+    # An edit has staged its fragment, and then the controller has stopped.
+    (link,) = translate({"metadata": {"name": "lan"}, "spec": TAGGED | {"vlan": 8}}, DRIVER).links
+    world.api.create(link.fragment)
+    async with world.controller():
+        assert (await world.settle(TAGGED | {"vlan": 8, "mtu": 1}))["reason"] == "InvalidSpec"
+        await world.until(lambda: ranks(world).keys() == {"7"})
