@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from dragoman_hookspecs import JsonObject
+from dragoman_testkit import objects
 from dragoman_testkit.sandbox import kernel, samples
 from dragoman_testkit.sandbox.command._view import render
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
@@ -178,6 +179,29 @@ async def test_a_pod_that_is_deleted_while_it_is_prepared_leaves_nothing(node: S
     await node.drain()
     assert sorted(link.name for link in kernel.links()) == before
     assert list(node.cdi_dir.iterdir()) == []
+
+
+@pytest.mark.parametrize("successor", ["web", "other"])
+async def test_a_pod_that_is_deleted_just_as_its_limit_fits_leaves_the_next_pod_alone(node, successor):
+    def with_limit(name):
+        pod = objects.pod(name)
+        pod["spec"]["containers"][0]["resources"] = {"limits": {"deviceclass.resource.kubernetes.io/uplink": 1}}
+        return pod
+
+    await node.agent.start()
+    await node.until(lambda: "macvlan" in str(node.api.list("resourceslices")), "the devices are published")
+    node.api.create(with_limit("web"))
+    await node.until(lambda: bool(status(node).get("conditions")), "the pod is unschedulable")
+
+    # Without an await in between, the scheduler sees all three changes at once.
+    node.api.create(samples.device_class("uplink"))
+    node.api.delete("pods", "web", "default")
+    uid = node.api.create(with_limit(successor))["metadata"]["uid"]
+
+    await phase(node, "Running", successor)
+    (claim,) = node.api.list("resourceclaims")
+    assert [owner["uid"] for owner in claim["metadata"]["ownerReferences"]] == [uid]
+    await node.drain()
 
 
 async def test_a_power_cut_stops_everything_without_notice_and_the_pod_starts_again(node: SandboxNode) -> None:

@@ -24,6 +24,10 @@ class PodStatusWriter:
     _events: dict[tuple[str, str, str], str] = field(default_factory=dict)
     """The name of each event that was written, by pod UID, reason and message."""
 
+    def exists(self, pod: JsonObject) -> bool:
+        """Return whether the pod's object is still there. Another pod of the same name does not count."""
+        return self._read(pod) is not None
+
     def wanted(self, pod: JsonObject) -> bool:
         """Return whether the pod still exists and is not being deleted."""
         current = self._read(pod)
@@ -107,7 +111,8 @@ class PodStatusWriter:
 
     def _container(self, pod: JsonObject, name: str, **fields: object) -> None:
         """Merge fields into one container's status, and derive the pod's phase from all containers."""
-        current = self._read(pod) or {}
+        if not (current := self._read(pod)):
+            return
         by_name = {entry["name"]: entry for entry in (current.get("status") or {}).get("containerStatuses") or ()}
         by_name[name] = {**by_name.get(name, {}), "name": name, **fields}
         statuses = list(by_name.values())

@@ -128,17 +128,23 @@ class PodWorker:
         """Create and allocate the claims. Retry after every change in the API server."""
         api = self._node.api
         while True:
-            try:
-                claims = self._claims.resolve(self.pod)
-                bodies = [claim for _, claim in claims]
-                for_limits = self._claim_for_limits(bodies)
-                self._scheduler.schedule(self.pod, [*bodies, for_limits.body] if for_limits else bodies)
-            except DragomanError as error:
-                self._status.unschedulable(self.pod, str(error))
-                await api.changed(api.version)
-            else:
-                self._status.scheduled(self.pod)
-                return pod_spec(self.pod, claims, for_limits)
+            # A pod's removal wakes this task before ``run`` cancels it, and another pod may have the name by then.
+            if self._status.exists(self.pod) and (spec := self._try_to_schedule()):
+                return spec
+            await api.changed(api.version)
+
+    def _try_to_schedule(self) -> PodSpec | None:
+        """Schedule the pod, or report why that is not possible now and return None."""
+        try:
+            claims = self._claims.resolve(self.pod)
+            bodies = [claim for _, claim in claims]
+            for_limits = self._claim_for_limits(bodies)
+            self._scheduler.schedule(self.pod, [*bodies, for_limits.body] if for_limits else bodies)
+        except DragomanError as error:
+            self._status.unschedulable(self.pod, str(error))
+            return None
+        self._status.scheduled(self.pod)
+        return pod_spec(self.pod, claims, for_limits)
 
     def _claim_for_limits(self, others: list[JsonObject]) -> _limits.LimitClaim | None:
         """Return the claim for the pod's limits, if it needs one. As in Kubernetes, it is created only once it fits."""
