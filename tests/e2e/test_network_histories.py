@@ -49,8 +49,12 @@ async def test_a_pod_gets_one_version_of_its_network_and_no_edit_harms_another(m
     step_with_kill = _STEPS - 1 - first // _PER_NODE % (_STEPS - 1)
     await group.start_controller()
     try:
-        for number in range(_STEPS):
-            await group.step(kills_controller=number == step_with_kill)
+        async with asyncio.TaskGroup() as tasks:
+            # An error in the sandbox stops all its pods. Unless it is raised, it looks like a pod that hangs.
+            sandbox = tasks.create_task(trial.node.run())
+            for number in range(_STEPS):
+                await group.step(kills_controller=number == step_with_kill)
+            sandbox.cancel()
     finally:
         await group.kill_controller()
     assert not group.failures, "\n\n".join(group.failures)

@@ -76,8 +76,7 @@ class Pods:
         """Return what the scheduler or the kubelet says about a pod that does not start."""
         if not self.is_placed(pod):
             return " ".join(each.get("message", "") for each in self._body(pod).get("status", {}).get("conditions", ()))
-        events = (event for event in self._api.stored("events") if event["involvedObject"].get("uid") == pod.uid)
-        return " ".join(event["message"] for event in events if event["reason"].startswith("Failed"))
+        return " ".join(event["message"] for event in self._events(pod) if event["reason"].startswith("Failed"))
 
     async def tried(self, pod):
         """Wait until a pod runs or is refused, or is placed if it is held."""
@@ -86,7 +85,7 @@ class Pods:
             is_held = self.is_placed(pod) and not pod.released.is_set()
             return is_held or self.is_running(pod) or self.refusal(pod)
 
-        await eventually(is_tried, f"pod {pod.name} is tried", _TIMEOUT, pause=0.2)
+        await self._wait(pod, is_tried, "is tried")
 
     async def delete(self, pod):
         self._api.delete("pods", pod.name, pod.namespace, grace_seconds=None)
@@ -94,7 +93,7 @@ class Pods:
         def is_gone():
             return all(body["metadata"]["uid"] != pod.uid for body in self._api.stored("pods"))
 
-        await eventually(is_gone, f"pod {pod.name} ends", _TIMEOUT, pause=0.2)
+        await self._wait(pod, is_gone, "ends")
         del self._by_uid[pod.uid]
 
     def link(self, pod):
@@ -112,6 +111,26 @@ class Pods:
         routes = tuple(sorted(route for route in view.routes if " via " in route))
         shape = Shape(parent, view.kind == "veth", view.mtu, subnets, routes)
         return Link(shape, tuple(address.ip for address in addresses))
+
+    async def _wait(self, pod, condition, what):
+        try:
+            await eventually(condition, f"pod {pod.name} {what}", _TIMEOUT, pause=0.2)
+        except AssertionError as error:
+            raise AssertionError("\n    ".join([str(error), *self._describe(pod)])) from None
+
+    def _describe(self, pod):
+        """Yield the state of a pod and its claim, its events, and the agent's last log lines about either."""
+        claims = [body for body in self._api.stored("resourceclaims") if pod.uid in str(body["metadata"])]
+        for body in (self._body(pod), *claims):
+            deleted = body["metadata"].get("deletionTimestamp")
+            yield f"{body['kind']} {body['metadata']['name']}: {deleted=}, status={body.get('status')}"
+        for event in self._events(pod):
+            yield f"event {event['reason']}: {event['message']}"
+        # The claim's name begins with the pod's.
+        yield from [line for line in self._trial.agent.log_tail(5000) if pod.name in line][-15:]
+
+    def _events(self, pod):
+        return [event for event in self._api.stored("events") if event["involvedObject"].get("uid") == pod.uid]
 
     def _body(self, pod):
         return self._api.stored_object("pods", pod.name, pod.namespace)
