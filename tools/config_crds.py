@@ -38,7 +38,7 @@ def cluster_config() -> str:
     """Return ``deploy/crds/clusterconfigs.yaml``."""
     spec = schema_of(ClusterConfigSpec)
     spec["properties"]["spec"] = settings_schema() | {"description": spec["properties"]["spec"]["description"]}
-    columns = [("Nodes", "string", ".status.nodesShown"), ("Applied", "integer", ".status.appliedNodes")]
+    columns = [("Nodes", "integer", ".status.nodes"), ("Applied", "integer", ".status.appliedNodes")]
     return _crd(CLUSTER_CONFIG, "dcc", spec["description"], spec, _typed("integer", "nodes appliedNodes"), columns)
 
 
@@ -82,7 +82,7 @@ def network() -> str:
     columns = [
         ("Type", "string", ".spec.type"),
         ("Parent", "string", ".spec.parent"),
-        ("Nodes", "integer", ".status.nodes"),
+        ("Nodes", "string", ".status.nodesShown"),
         ("Free", "integer", ".status.freeAddresses"),
         ("Ready", "string", f"{ready}.status"),
         ("Age", "date", ".metadata.creationTimestamp"),

@@ -2,14 +2,18 @@
 
 import json
 from dataclasses import dataclass
+from pathlib import Path
 
 import pytest
+import yaml
 
 from dragoman_allocator.cel import Environment
 from dragoman_allocator.decode import decode
 from dragoman_allocator.objects import Device
 from dragoman_hookspecs import LinkPlugin
 from tools import admission
+
+CRDS = Path(__file__).parents[2] / "deploy" / "crds"
 
 
 @dataclass(frozen=True)
@@ -47,3 +51,16 @@ def test_the_parameters_of_a_standard_link_plugin_are_checked_at_admission(value
     condition, _ = admission.link_plugins_check([plugin])
     program = Environment().compile(f"[{literal({'linkPlugins': value})}].all(p, {condition})")
     assert program.evaluate("d", decode(Device, {"name": "d"})) is admitted
+
+
+@pytest.mark.parametrize("file", sorted(CRDS.glob("*.yaml")), ids=lambda file: file.stem)
+def test_each_column_of_kubectl_get_shows_a_field_of_its_type(file):
+    for version in yaml.safe_load(file.read_text())["spec"]["versions"]:
+        for column in version.get("additionalPrinterColumns", ()):
+            field, path = version["schema"]["openAPIV3Schema"], column["jsonPath"]
+            if "[" in path or path.startswith(".metadata."):
+                continue
+            for key in path.split(".")[1:]:
+                field = field["properties"][key]
+            kind = field["type"]  # kubectl prints a list as a string
+            assert column["type"] in (kind, "date") or (kind, column["type"]) == ("array", "string"), column

@@ -22,8 +22,8 @@ spec:
       status: {}
     additionalPrinterColumns:
     - name: Nodes
-      type: string
-      jsonPath: .status.nodesShown
+      type: integer
+      jsonPath: .status.nodes
     - name: Applied
       type: integer
       jsonPath: .status.appliedNodes

@@ -28,8 +28,8 @@ spec:
       type: string
       jsonPath: .spec.parent
     - name: Nodes
-      type: integer
-      jsonPath: .status.nodes
+      type: string
+      jsonPath: .status.nodesShown
     - name: Free
       type: integer
       jsonPath: .status.freeAddresses
