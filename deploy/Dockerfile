@@ -35,8 +35,9 @@ COPY --from=wheels /dist /opt/dragoman/wheels
 # The import fails the build, and not every node, if the base lacks a shared library.
 RUN pip install --no-index /opt/dragoman/wheels/*.whl && python -c 'import dragoman.app.agent'
 # The chart installs plugins into that folder. For building them, the constraints pin every dependency and name our own
-# packages by file, so that pip asks no index for them.
-RUN echo /opt/dragoman/plugins > "$(python -c 'import site; print(site.getsitepackages()[0])')/dragoman-plugins.pth" \
+# packages by file, so that pip asks no index for them. Python warns at each start if the folder does not exist.
+RUN mkdir /opt/dragoman/plugins \
+ && echo /opt/dragoman/plugins > "$(python -c 'import site; print(site.getsitepackages()[0])')/dragoman-plugins.pth" \
  && pip freeze | sed 's/#sha256=.*//' > /opt/dragoman/constraints.txt
 LABEL org.opencontainers.image.title="Dragoman" \
       org.opencontainers.image.description="Kubernetes DRA driver for network devices" \
