@@ -115,3 +115,9 @@ def test_the_transition_time_changes_only_with_the_condition():
     body["status"] = _status.status(body, _status.Verdict("NotOffered"), {}, "first")
     later = (_status.status(body, _status.Verdict(reason), {}, "second") for reason in ("Unhealthy", "Ready"))
     assert [each["conditions"][0]["lastTransitionTime"] for each in later] == ["first", "second"]
+
+
+def test_the_empty_value_of_a_group_is_visible():
+    spec = {"type": "macvlan", "groupBy": "role", "groups": [{"values": [""], "parent": "eth1"}]}
+    (link,) = translate({"metadata": {"name": "lan"}, "spec": spec}, "d").links
+    assert link.where == 'where role is ""'

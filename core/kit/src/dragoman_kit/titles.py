@@ -7,13 +7,25 @@ container-0-request-1, class lan            the limit on lan
 """
 
 import re
+from collections.abc import Callable, Iterable
 from typing import Final
 
 from dragoman_hookspecs import Allocation, Device
 from dragoman_kit import entries
 from dragoman_kit.networks import NETWORK_ENTRY
 
-__all__ = ["OF_LIMIT", "device", "is_generated", "network", "network_of", "of_allocation", "request"]
+__all__ = [
+    "OF_LIMIT",
+    "device",
+    "devices",
+    "is_generated",
+    "network",
+    "network_label",
+    "network_of",
+    "of_allocation",
+    "parent",
+    "request",
+]
 
 OF_LIMIT: Final = re.compile(r"container-(\d+)-request-\d+")
 """Matches the name that the scheduler gives to the request for a limit. Its group is the container's index."""
@@ -34,6 +46,12 @@ def network_of(allocated: Device, device_class: str) -> str:
     return network(allocated.attributes.get(entries.ATTRIBUTE), device_class)
 
 
+def network_label(allocation: Allocation) -> str:
+    """Return the label ``network`` of a device's metrics: its Network, or the name that its class reports, or ""."""
+    report_as = allocation.parameters.report_as
+    return network_of(allocation.device, allocation.device_class) or (report_as.name if report_as else "")
+
+
 def device(name: str, network_name: str = "") -> str:
     """Return a device's title, with its Network if that is known."""
     if is_generated(name):
@@ -41,9 +59,30 @@ def device(name: str, network_name: str = "") -> str:
     return f"device {name} of network {network_name}" if network_name else f"device {name}"
 
 
+def devices(allocated: Iterable[tuple[str, str]]) -> str:
+    """Return one title for devices, each given by its name and its request's class, or "" for none.
+
+    >>> devices([("eth2", "fast"), ("network-lan-0a63b750f8-mv", "lan"), ("eth1", "fast")])
+    'device eth1, eth2 and the device of network lan'
+    """
+    pairs = sorted(allocated)
+    named = ", ".join(name for name, _ in pairs if not is_generated(name))
+    of_networks = (device(name, device_class) for name, device_class in pairs if is_generated(name))
+    return " and ".join(filter(None, (named and device(named), *of_networks)))
+
+
 def of_allocation(allocation: Allocation) -> str:
     """Return the title of an allocated device."""
     return device(allocation.device.name, network_of(allocation.device, allocation.device_class))
+
+
+def parent(attribute: Callable[[str], str]) -> str:
+    """Return what a Network calls a device's ``parent``, which may be the NIC itself, or "".
+
+    ``attribute`` returns an attribute of the device, or "".
+    """
+    is_of_network = NETWORK_ENTRY.fullmatch(attribute(entries.ATTRIBUTE))
+    return attribute("parentIfName") or attribute("pfName") or (attribute("ifName") if is_of_network else "")
 
 
 def request(name: str, device_class: str) -> str:

@@ -11,6 +11,7 @@ from ipaddress import ip_interface
 
 from dragoman_bond._parameters import NOT_IN_FORCE, own
 from dragoman_hookspecs import Allocation, Fault, Parameters, Problem
+from dragoman_kit import titles
 from dragoman_kit.managers import Port
 from dragoman_kit.netlink import LinkInfo
 
@@ -137,4 +138,4 @@ def _is_kind(member: Allocation, manager: str) -> bool:
 
 
 def _label(member: Allocation) -> str:
-    return f"device {member.device.name} of request {member.request}"
+    return f"{titles.of_allocation(member)} of request {member.request}"

@@ -53,7 +53,7 @@ from dragoman_hookspecs import (
     WatchDevices,
     hookimpl,
 )
-from dragoman_kit import entries, netns
+from dragoman_kit import entries, netns, titles
 from dragoman_kit.causes import link_outage, not_offered
 from dragoman_kit.host import created_links, host_links, tags
 from dragoman_kit.host.nat_exemptions import NatExemptions
@@ -194,8 +194,11 @@ class Bridge(NetdevManager[BridgeSettings]):
         for key, wanted in (("vlan", [parameters.vlan or 0]), ("vlanTrunk", own(parameters).vlan_trunk)):
             if refused := set(vlan_ids(wanted)).difference(vlan_ids(offered)):
                 has = f"VLANs {', '.join(map(str, offered))}" if offered else "no VLANs"
-                advice = f"add it to vlans of {device.attributes[entries.ATTRIBUTE]} in the bridge settings"
-                faults.append(Fault(key, f"device {device.name} offers {has}; to use {min(refused)}, {advice}"))
+                where = f"vlans of {device.attributes[entries.ATTRIBUTE]} in the bridge settings"
+                if network := titles.network_of(device, request.allocation.device_class):
+                    where = f"entry.vlans of network {network}"
+                title = titles.device(device.name, network)
+                faults.append(Fault(key, f"{title} offers {has}; to use {min(refused)}, add it to {where}"))
         return InvalidConfig(faults) if faults else None
 
     @hookimpl

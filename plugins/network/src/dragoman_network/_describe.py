@@ -6,6 +6,7 @@ All of it is about the version in force, which after a refused edit is not the w
 import contextlib
 from collections import Counter
 from collections.abc import Iterator, Sequence, Set
+from dataclasses import replace
 
 from dragoman_allocator import quantity
 from dragoman_hookspecs import ExplainNetwork, InvalidConfig, JsonObject, ObjectKind, Section
@@ -17,7 +18,7 @@ from dragoman_kit.controllers import ClaimedDevice
 from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
-from dragoman_kit.offers import Need
+from dragoman_kit.offers import Need, usable_offers
 from dragoman_kit.wording import some
 from dragoman_network import _needs
 from dragoman_network._in_force import versions_in_force
@@ -98,7 +99,7 @@ def _pods(request: ExplainNetwork, name: str) -> Section:
             rows.append(place | {"interface": device.interface, "addresses": list(device.ips)})
 
     count = len({(row["namespace"], row["pod"]) for row in rows})
-    summary = f"{count or 'none'}" + (f", and {waiting} whose link is not ready" if waiting else "")
+    summary = f"{count} with a link, and {waiting} without" if waiting else str(count or "none")
     return Section(key="pods", summary=summary, rows=sorted(rows, key=lambda row: (row["namespace"], row["pod"])))
 
 
@@ -108,11 +109,18 @@ def _free(request: ExplainNetwork, survey: Survey, needs: Sequence[Need], stored
         rows.append({"resource": "addresses", "free": pool["free"], "total": pool.get("size")})
     if not _unknown(request, "free", kinds.RESOURCE_SLICES, kinds.RESOURCE_CLAIMS):
         free = _free_links(request, {(offer.node, offer.entry) for need in needs for offer in survey.usable(need)})
-        # The links of other Networks on the same devices do not count.
+        # As in ``status``, the total has the links of unhealthy devices, but not those of other Networks.
+        if_healthy = (
+            usable_offers(
+                need, [replace(offer, is_tainted=False) for offer in survey.offers.get(need.entry, ())], survey.nodes
+            )
+            for need in needs
+        )
+        unused = _free_links(request, {(offer.node, offer.entry) for offers in if_healthy for offer in offers})
         claims = request.objects.list(kinds.RESOURCE_CLAIMS) or ()
         devices = (device for claim in claims for device in ClaimedDevice.all_in(claim, request.driver))
         own = sum(device.device_class == stored.name for device in devices)
-        rows.append({"resource": "links", "free": free, "total": free + own})
+        rows.append({"resource": "links", "free": free, "total": unused + own})
     counts = ", ".join(f"{row['free']} of {row['total']} {row['resource']}" for row in rows)
     return Section(key="free", summary=counts or "unknown")
 

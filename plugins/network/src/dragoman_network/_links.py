@@ -6,7 +6,7 @@ label is ``old``, and another offers eth1 everywhere else. Groups that have only
 
 import json
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
 from dragoman_hookspecs import JsonObject
@@ -47,7 +47,13 @@ class Link:
         """Its nodes in words, such as ``where rack is a, b``, or "" for all."""
         if self.nodes is None:
             return ""
-        return f"where {self.nodes.key} is {'not ' if self.nodes.operator == 'NotIn' else ''}{some(self.nodes.values)}"
+        negation = "not " if self.nodes.operator == "NotIn" else ""
+        return f"where {self.nodes.key} is {negation}{label_values(self.nodes.values)}"
+
+
+def label_values(values: Iterable[str]) -> str:
+    """List values of a node label for a message. An empty one, as roles have, is shown as ``""``."""
+    return some([value or '""' for value in values])
 
 
 def build(name: str, spec: NetworkSpec, *, may_share: bool) -> tuple[Link, ...]:

@@ -22,7 +22,7 @@ from dragoman_kit.offers import Absence, Diagnosis, Lack, Need, Offer, diagnose
 from dragoman_kit.wording import some
 from dragoman_network import _entries, _needs, _old_agents, _services
 from dragoman_network._in_force import entries_in_force
-from dragoman_network._links import Link
+from dragoman_network._links import Link, label_values
 from dragoman_network._ranges import PoolInUse
 from dragoman_network._rivals import Assignment
 from dragoman_network.spec import NetworkSpec
@@ -133,7 +133,7 @@ class _Cluster:
         nodes = self._selected(spec)
         present = {self._labels[node].get(spec.group_by) for node in nodes}
         if unused := [value for group in spec.groups for value in group.values if value not in present]:
-            yield f"network {name} has no node where {spec.group_by} is {some(unused)}"
+            yield f"network {name} has no node where {spec.group_by} is {label_values(unused)}"
         if left_out := nodes.difference(*(self._selected(link.spec) for link in network.links)):
             yield f"network {name} is not offered on {_nodes(left_out)}: {spec.group_by} is in none of its groups"
 

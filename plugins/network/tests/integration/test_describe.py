@@ -5,7 +5,8 @@ import json
 from click.testing import CliRunner
 
 from dragoman.cli.main import main
-from dragoman_hookspecs import Cause, ExplainStatus
+from dragoman_hookspecs import Cause, ExplainNetwork, ExplainStatus
+from dragoman_network._describe import describe
 from dragoman_network._overview import explain_status
 from dragoman_network.translate import translate
 from dragoman_testkit.objects import DRIVER
@@ -61,8 +62,11 @@ def test_a_wrong_name_is_refused():
 
 
 class Objects:
+    def __init__(self):
+        self.bodies = cluster()
+
     def list(self, kind, namespace=""):
-        return [body for body in cluster() if body["kind"] == kind.kind]
+        return [body for body in self.bodies if body["kind"] == kind.kind]
 
 
 def test_status_gives_a_note_for_the_cluster_and_for_the_node_that_is_out():
@@ -72,3 +76,11 @@ def test_status_gives_a_note_for_the_cluster_and_for_the_node_that_is_out():
 
     assert notes("") == [f"network lan is offered on 1/2 nodes: {MESSAGE}"]
     assert (notes("a"), notes("b")) == ([], ["network lan is not offered here: there is no link eth1"])
+
+
+def test_the_links_of_an_unhealthy_device_count_but_are_not_free():
+    objects = Objects()
+    (published,) = (body for body in objects.bodies if body["kind"] == "ResourceSlice")
+    published["spec"]["devices"][0]["taints"] = [{"key": "unhealthy", "effect": "NoSchedule"}]
+    *_, free = describe(ExplainNetwork(objects=objects, driver=DRIVER, network=objects.bodies[0]))
+    assert free.summary == "0 of 1 links"

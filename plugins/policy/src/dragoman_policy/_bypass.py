@@ -6,6 +6,7 @@ A reason is a clause for a message, such as "its container app is privileged, ..
 from collections.abc import Iterable, Iterator, Mapping, Set
 
 from dragoman_hookspecs import JsonObject, Link, Record
+from dragoman_kit import titles
 
 _CAPABILITIES = frozenset({"ALL", "NET_ADMIN"})
 
@@ -76,10 +77,11 @@ def of_device(name: str, *, has_link: bool, companions: Iterable[str], parent_rd
     ``companions`` are the kinds of the further devices that the pod gets with the link, such as ``rdma``.
     ``parent_rdma`` says whether the pod gets the RDMA device of the link's parent.
     """
+    device = "its device" if titles.is_generated(name) else f"its device {name}"
     if not has_link:
-        return f"its device {name} is no link of the pod, as under vfio, so nothing filters its traffic"
+        return f"{device} is no link of the pod, as under vfio, so nothing filters its traffic"
     if parent_rdma or "rdma" in companions:
-        return f"its device {name} has RDMA, whose traffic is not filtered"
+        return f"{device} has RDMA, whose traffic is not filtered"
     return ""
 
 

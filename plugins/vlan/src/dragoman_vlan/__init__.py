@@ -14,6 +14,7 @@ from dragoman_hookspecs import (
     InvalidConfig,
     hookimpl,
 )
+from dragoman_kit import titles
 from dragoman_kit.host import created_links, tags
 from dragoman_kit.managers import (
     STACKED_ATTRIBUTES,
@@ -91,10 +92,13 @@ class Vlan(StackedManager[Iface]):
         """Require the parameter ``vlan`` for a shared device, and refuse a different one for any other."""
         device, requested_vlan = request.device, request.allocation.parameters.vlan
         device_vlan = device.attributes.get("vlan")
+        network = titles.network_of(device, request.allocation.device_class)
+        title = titles.device(device.name, network)
         if device_vlan is None and not requested_vlan:
-            return InvalidConfig.at("vlan", f"is required for the shared device {device.name}")
+            return InvalidConfig.at("vlan", f"is required, because {title} is shared")
         if device_vlan is not None and requested_vlan not in (None, device_vlan):
-            return InvalidConfig.at("vlan", f"device {device.name} is VLAN {device_vlan}; select by the attribute vlan")
+            advice = "use a Network with the other VLAN" if network else "select by the attribute vlan"
+            return InvalidConfig.at("vlan", f"{title} is VLAN {device_vlan}; {advice}")
         return super().check_config(request)
 
     def make_link(self, netlink: Netlink, name: str, allocation: Allocation) -> None:

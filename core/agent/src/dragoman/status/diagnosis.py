@@ -159,12 +159,15 @@ def _by_cause(devices: Iterable[DeviceView], origins: Mapping[str, str]) -> Iter
     """Group devices by cause. Yield the start of a sentence, such as ``a, b are``, and the cause's note and facts."""
     groups: dict[tuple[str, OptionalFacts], list[str]] = defaultdict(list)
     for device in devices:
-        title = f"the device of {origins[device.device]}" if device.device in origins else device.device
-        groups[device.note, device.facts].append(title)
+        groups[device.note, device.facts].append(device.device)
 
     for (note, facts), names in groups.items():
-        distinct = list(dict.fromkeys(names))
-        yield f"{some(distinct)} {'is' if len(distinct) == 1 else 'are'}", note, facts
+        own = [name for name in dict.fromkeys(names) if name not in origins]
+        sources = list(dict.fromkeys(origins[name] for name in names if name in origins))
+        subjects = [some(own)] if own else []
+        if sources:
+            subjects.append(f"the {'devices' if sources[1:] else 'device'} of {some(sources)}")
+        yield f"{' and '.join(subjects)} {'is' if len(own) + len(sources) == 1 else 'are'}", note, facts
 
 
 def publish_problems(warnings: Sequence[SliceWarning]) -> Iterator[ReportedProblem]:

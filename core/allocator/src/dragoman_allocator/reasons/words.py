@@ -59,14 +59,18 @@ def _parts(reasons: NodeReasons, describe: Callable[[RequestReasons], str]) -> l
     return [*parts, *(fault.text for fault in reasons.pools)]
 
 
-def shortfall(request: RequestReasons, title: str = "") -> str:
-    """Say how many devices a request lacks, and what is wrong with the others. ``title`` replaces "class NAME"."""
+def shortfall(request: RequestReasons, title: str = "", subject: str = "") -> str:
+    """Say how many devices a request lacks, and what is wrong with the others.
+
+    ``title`` replaces "class NAME", and ``subject`` replaces "request NAME".
+    """
     if request.error is not None:
         return request.error
     wanted = "all devices" if request.wanted is None else count(request.wanted, "device")
     lacks = _lacks_some_of_all(request) if request.wanted is None else _lacks_some(request)
     title = title or f"class {request.device_class}"
-    return f"request {request.request} wants {wanted} of {title}, {lacks}"
+    subject = subject or f"request {request.request}"
+    return f"{subject} wants {wanted} of {title}, {lacks}"
 
 
 def _lacks_some_of_all(request: RequestReasons) -> str:

@@ -36,6 +36,7 @@ from dragoman_hookspecs import (
     VerifyDevices,
     hookimpl,
 )
+from dragoman_kit import titles
 from dragoman_kit.hardware.pci_drivers import is_vfio
 from dragoman_kit.host import identity, tags
 from dragoman_kit.netlink import LinkInfo, Netlink, step
@@ -166,7 +167,9 @@ class InPodManager[S]:
                 raise DeviceError(f"link {link.name} cannot be created: the pod's network namespace has ended")
             ports = self.__ports(pod.netlink.links(), record, target)
             if absent := next((port.allocation for port in ports if port.link is None), None):
-                raise AttachPending(f"it waits for its port, device {absent.device.name} of request {absent.request}")
+                raise AttachPending(
+                    f"it waits for its port, {titles.of_allocation(absent)} of request {absent.request}"
+                )
 
             # A repeated call must not create the link again if it is finished, or only waits for its DHCP lease.
             configured = self.__configured.get(link.identity) == target

@@ -36,6 +36,7 @@ from dragoman_explain._model.report import Held, NodeReport, Report, State
 from dragoman_explain._waiting import headlines
 from dragoman_explain._waiting.start_failures import NodeFailure
 from dragoman_hookspecs import Cause
+from dragoman_kit.titles import OF_LIMIT
 
 _WORDS: Final = {
     Check.REQUEST_SELECTOR: "rejected by the request's selector",
@@ -152,10 +153,12 @@ def _without_echoes(reasons: Sequence[Reason]) -> Iterator[Reason]:
     A failure on the node shows in the claim's status, in an event, and in the CDI guard that holds back containers.
     """
     claim_messages: list[str] = []
+    has_reported_cause = False
     for reason in reasons:
         if isinstance(reason, NodeFailure):
-            if claim_messages and (_is_guard(reason) or reason.quotes_any(claim_messages)):
+            if (has_reported_cause and _is_guard(reason)) or reason.quotes_any(claim_messages):
                 continue
+            has_reported_cause |= bool(reason.message) and (bool(reason.claim) or reason.reason == "DeviceNotAttached")
             if reason.claim and reason.message:
                 claim_messages.append(reason.message)
         yield reason
@@ -246,10 +249,11 @@ def _of_class(request: RequestReasons) -> Mapping[Check, int]:
 def _shortfall(request: RequestReasons, title: str, node: NodeReport) -> str:
     """Describe how many devices a request wants, and why those of its class on this node do not fit."""
     counts = _of_class(request)
+    subject = "its limit" if OF_LIMIT.fullmatch(request.request) else f"request {request.request}"
     # Use the standard text if there are no counts to compare. ``wanted`` is None for a request of all devices.
     has_no_device = not request.tally and not request.fits
     if request.error or request.wanted is None or has_no_device:
-        return shortfall(request, title)
+        return shortfall(request, title, subject)
     if not counts and not request.fits:
         return f"{title} has no device there"
 
@@ -264,7 +268,7 @@ def _shortfall(request: RequestReasons, title: str, node: NodeReport) -> str:
     has = f"which has {sum(counts.values()) + request.fits} there"
     if tally:
         has += f": {tally}"
-    return f"request {request.request} wants {count(request.wanted, 'device')} of {title}, {has}"
+    return f"{subject} wants {count(request.wanted, 'device')} of {title}, {has}"
 
 
 def _checks(device: DeviceReasons) -> set[Check]:

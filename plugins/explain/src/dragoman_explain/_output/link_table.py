@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from dragoman_explain._model.pod_network import CLUSTER_LINK, DefaultRoute, Link, Running
 from dragoman_explain._running.routing import takes_first_address
 from dragoman_hookspecs import Fact, JsonObject, Route
+from dragoman_kit import titles
 
 
 def lines(running: Running | None, facts: Sequence[Fact]) -> Iterator[str]:
@@ -29,6 +30,8 @@ def lines(running: Running | None, facts: Sequence[Fact]) -> Iterator[str]:
 def _origin(link: Link) -> str:
     if link.manager and link.parent:
         return f"{link.source}, {link.manager} on {link.parent}" + (f", VLAN {link.vlan}" if link.vlan else "")
+    if not link.manager and titles.is_generated(link.device.rpartition("/")[2]):
+        return f"network {link.device_class}"  # The node has not reported the link yet.
     return f"{link.source}, {link.manager or f'device {link.device}'}"
 
 

@@ -15,6 +15,7 @@ from dragoman_explain._model.report import Held
 from dragoman_explain._model.store import Key
 from dragoman_explain._waiting.allocation_text import classes_of, selector_text
 from dragoman_explain._waiting.subjects import Subject
+from dragoman_kit import titles
 
 
 def held(cluster: ClusterState, subject: Subject) -> list[Held]:
@@ -49,9 +50,12 @@ def unpublished(cluster: ClusterState, claim: ResourceClaim) -> Iterator[str]:
         return
     for result in _results(claim):
         if not cluster.slices_of(result):
-            yield Phrase(
-                device_mention(result.driver, result.pool, result.device), " is in no ResourceSlice: check its driver"
+            # A node withdraws the device of a Network when the Network's link or the node's group changes.
+            is_withdrawn = titles.is_generated(result.device) or any(
+                (other.spec.driver, other.spec.pool.name) == (result.driver, result.pool) for other in cluster.slices
             )
+            text = " is no longer offered to new pods" if is_withdrawn else " is in no ResourceSlice: check its driver"
+            yield Phrase(device_mention(result.driver, result.pool, result.device), text)
 
 
 def _results(claim: ResourceClaim) -> Sequence[DeviceResult]:

@@ -11,13 +11,14 @@ rows for ``eth1``, share ``a`` and ``mtu: 1400``:
 """
 
 import hashlib
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 
 import msgspec
 
 from dragoman.model.allocations.records import AllocationRow, joined_requests
 from dragoman.model.claims.claim import AllocationResult, Claim, base_request
+from dragoman_kit import titles
 
 
 def digest(claim: Claim, driver: str) -> str:
@@ -76,7 +77,10 @@ def difference(claim: Claim, rows: Sequence[AllocationRow]) -> str:
     joined = joined_requests(rows)
     results = [result for result in claim.results_of(driver) if result.request not in joined]
     if len(results) != len(rows) or not all(results_of(claim, rows)):
-        now, before = _devices(result.device for result in results), _devices(row.key.device for row in rows)
+        now = titles.devices((result.device, result.device_class) for result in results) or "no device"
+        before = titles.devices((row.key.device, row.device_class) for row in rows)
+        if now == before and {result.device for result in results} != {row.key.device for row in rows}:
+            return f"it was prepared with an earlier version of {before}"
         return f"it has {now} now, but was prepared with {before}" + (" for other requests" if now == before else "")
     if rows[0].allocation_digest not in ("", digest(claim, driver)):
         return "its parameters or capacities differ from those that it was prepared with"
@@ -103,8 +107,3 @@ def _is_for(result: AllocationResult, row: AllocationRow) -> bool:
     key = row.key
     wanted = key.request, key.pool, key.device, bool(key.share_id)
     return (result.request, result.pool, result.device, bool(result.share_id)) == wanted
-
-
-def _devices(names: Iterable[str]) -> str:
-    listed = ", ".join(sorted(names))
-    return f"device {listed}" if listed else "no device"

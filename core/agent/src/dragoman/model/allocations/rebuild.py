@@ -16,6 +16,7 @@ from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.claims.claim import AllocationResult, Claim, StatusEntry
 from dragoman.model.claims.parameters import Kind, applicable, merge
 from dragoman_hookspecs import Device, InvalidConfig, JsonObject, Link, Prepared
+from dragoman_kit import titles
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -75,9 +76,8 @@ def rebuild_claim(claim: Claim, node: Node) -> RebuiltClaim:
             continue
         entry = _entry(claim, result)
         if entry is None:
-            problems.append(
-                f"device {result.device} of {claim.ref} has no status entry that records how it was prepared"
-            )
+            title = titles.devices([(result.device, result.device_class)])
+            problems.append(f"{title} of {claim.ref} has no status entry that records how it was prepared")
             continue
         try:
             devices.append(_rebuild_device(claim, result, position, entry, node))

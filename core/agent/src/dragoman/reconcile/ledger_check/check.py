@@ -36,6 +36,7 @@ from dragoman.reconcile.ledger_check.rows import RowCorrector, has_other_consume
 from dragoman.reconcile.rebuild import CALL_TIMEOUT
 from dragoman.reconcile.worker import Request
 from dragoman_hookspecs import DragomanError
+from dragoman_kit import titles
 from dragoman_kit.reports import Facts, ReportedProblem
 from dragoman_kit.wording import some
 
@@ -209,12 +210,14 @@ class LedgerCheck:
         rows = context.ledger.of_claim(claim.uid)
         joined = joined_requests(rows)
         on_node = [result for result in claim.results_of(context.driver) if result.pool == context.pool]
-        devices = {result.device for result in on_node if not (result.admin_access or result.request in joined)}
+        links = (result for result in on_node if not (result.admin_access or result.request in joined))
         recorded = {row.key.device for row in rows}
-        if missing := ", ".join(sorted(devices - recorded)):
+        if missing := titles.devices(
+            {(link.device, link.device_class) for link in links if link.device not in recorded}
+        ):
             for sandbox in self._rows.sandboxes_of(claim):
                 self._unrecorded[sandbox.id] = sandbox
-                message = f"neither the ledger nor the status of {claim.ref} records device {missing}; {_ADVICE}"
+                message = f"neither the ledger nor the status of {claim.ref} records {missing}; {_ADVICE}"
                 logger.bind(pod=sandbox.label).warning("{}: {}", sandbox, message)
                 context.events.enqueue(Event.on_pod(sandbox, _REASON, message))
 
