@@ -49,7 +49,9 @@ async def test_specs_status_and_slices_follow_an_rdma_device_through_a_rename_an
     write_files(tmp_path / "class/infiniband/mlx5_0/ports/1/hw_counters", tx_bytes=7)
 
     async def is_counted():
-        sample = 'dragoman_rdma_transmit_bytes_total{device="mlx5_0",namespace="default",pod="app",port="1"} 7'
+        sample = (
+            'dragoman_rdma_transmit_bytes_total{device="mlx5_0",namespace="default",network="",pod="app",port="1"} 7'
+        )
         return sample in await trial.agent.ask("metrics")
 
     await eventually(is_counted, "the pod's traffic is exported")

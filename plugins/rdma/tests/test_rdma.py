@@ -26,6 +26,11 @@ def shared(*ips):
     return plain(*ips, rdmaNodes=["/dev/infiniband/rdma_cm", "/dev/infiniband/uverbs0"])
 
 
+def in_network(record):
+    device = replace(record.allocation.device, attributes={"entry": "network-sriov-0123456789"})
+    return replace(record, allocation=replace(record.allocation, device=device, device_class="lan"))
+
+
 class TestContract(LinkPluginContract):
     descriptor = plugin
 
@@ -195,11 +200,11 @@ def test_a_class_is_one_byte():
 def test_counters_name_a_pod_only_if_it_has_the_device_to_itself(node, devices, namespace, pod):
     write_files(node.device / "ports/1/counters", port_xmit_data=10, symbol_error="N/A (no PMA)")
     write_files(node.device / "ports/1/hw_counters", rx_bytes=7, packet_seq_err=2, roce_adp_retrans=3, lifespan=12)
-    found = node.scrape(*devices)
+    found = node.scrape(*((in_network(record), pods) for record, pods in devices))
 
     raw = {each.labels["counter"]: each.value for each in found.pop("counter")}
     assert raw == {"port_xmit_data": 10, "rx_bytes": 7, "packet_seq_err": 2, "roce_adp_retrans": 3}
-    labels = {"namespace": namespace, "pod": pod, "device": "mlx5_1", "port": "1"}
+    labels = {"namespace": namespace, "pod": pod, "device": "mlx5_1", "port": "1", "network": pod and "lan"}
     totals = {name: (sample.labels, sample.value) for name, [sample] in found.items()}
     assert totals == {"transmit_bytes": (labels, 40), "receive_bytes": (labels, 7), "retransmissions": (labels, 5)}
 

@@ -231,7 +231,7 @@ def test_every_graph_shows_its_quantity(chart, tmp_path):
         "VFs under vfio: sent": ("vf_transmit_bytes", 8),
     }
     for rate, (title, (metric, factor)) in enumerate(of_hardware.items(), 1):
-        series |= of_agent(f"{metric}_total", f"0+{60 * rate}x200", 'namespace="red",pod="p",device="d"')
+        series |= of_agent(f"{metric}_total", f"0+{60 * rate}x200", 'namespace="red",pod="p",device="d",network="lan"')
         expected[f"{title}, top 10"] = {'{node="a",namespace="red",pod="p",device="d"}': rate * factor}
     for rate, counter in enumerate(("bytes", "errors", "drops"), 1):
         for network, direction in itertools.product(("lan", "wan"), ("receive", "transmit")):
@@ -240,8 +240,8 @@ def test_every_graph_shows_its_quantity(chart, tmp_path):
     for title in [title for title in expected if " by pod, " in title]:
         expected[title] |= {f'{{namespace="red",pod="{network}"}}': 8 for network in ("lan", "wan")}
     expected |= {
-        "Network: received (needs monitoring.trafficCounters)": {'{network="lan"}': 8},
-        "Network: sent (needs monitoring.trafficCounters)": {'{network="lan"}': 8},
+        "Network: received (needs monitoring.trafficCounters)": {'{network="lan"}': 8 * (1 + 4)},  # a link and a VF
+        "Network: sent (needs monitoring.trafficCounters)": {'{network="lan"}': 8 * (1 + 5)},
         "Network: errors by node, top 10": {'{node="a"}': 4},
         "Network: drops by node, top 10": {'{node="a"}': 6},
     }

@@ -42,7 +42,7 @@ def test_a_container_gets_its_device_list_and_gid_index_and_the_device_is_counte
     index = site.metadata("worker")["attributes"]["rdmaGidIndex"]["int"]
     seen = site.sh("worker", f"echo $NCCL_IB_HCA; cat /sys/class/infiniband/rxe0/ports/1/gids/{index}")
     assert seen.split() == ["=rxe0:1", "0000:0000:0000:0000:0000:ffff:c633:6401"]
-    sample = re.compile(r'dragoman_rdma_retransmissions_total\{device="rxe0",namespace="",pod=""')
+    sample = re.compile(r'dragoman_rdma_retransmissions_total\{device="rxe0",namespace="",network="",pod=""')
     site.until(lambda: sample.search(site.on_host("wget -qO- http://127.0.0.1:9473/metrics")), "rxe0 is counted")
 
 

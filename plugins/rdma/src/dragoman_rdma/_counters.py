@@ -14,10 +14,11 @@ from prometheus_client import generate_latest
 from prometheus_client.metrics_core import CounterMetricFamily, Metric
 
 from dragoman_hookspecs import HeldDevice, Netns
+from dragoman_kit import titles
 from dragoman_kit.hardware import list_folder, rdma, read_attribute
 from dragoman_rdma import _sysfs
 
-_LABELS = ("namespace", "pod", "device", "port")
+_LABELS = ("namespace", "pod", "device", "port", "network")
 """The labels of all metrics."""
 _TOTALS = {
     "transmit_bytes": "Bytes that an RDMA port has sent.",
@@ -51,6 +52,7 @@ class _Owner(NamedTuple):
     namespace: str = ""
     pod: str = ""
     netns: Netns | None = None
+    network: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,7 +75,7 @@ class Scrape:
 
         for owner, names in self._by_owner().items():
             for (device, port), counters in self._read(names, owner.netns).items():
-                labels = (owner.namespace, owner.pod, device, port)
+                labels = (owner.namespace, owner.pod, device, port, owner.network)
                 for name, value in _totals(counters):
                     totals[name].add_metric(labels, value)
                 for name, value in sorted(counters.items()):
@@ -87,7 +89,9 @@ class Scrape:
         for device, access in zip(self.devices, accesses, strict=True):
             owner = _Owner()
             if len(device.pods) == 1 and not access.shared:
-                owner = _Owner(device.record.allocation.claim_namespace, device.pods[0], device.record.netns)
+                allocation = device.record.allocation
+                network = titles.network_label(allocation)
+                owner = _Owner(allocation.claim_namespace, device.pods[0], device.record.netns, network)
             if access.names:
                 names_by_owner.setdefault(owner, set()).update(access.names)
         return names_by_owner

@@ -8,11 +8,12 @@ from prometheus_client import generate_latest
 from prometheus_client.metrics_core import CounterMetricFamily, Metric
 
 from dragoman_hookspecs import DeviceError, HeldDevice
+from dragoman_kit import titles
 from dragoman_kit.hardware import SriovKernel, VfCounters
 from dragoman_sriov.holdings import Holding
 from dragoman_sriov.sysfs import Pf
 
-_LABELS = ("namespace", "pod", "claim", "device")
+_LABELS = ("namespace", "pod", "claim", "device", "network")
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,8 +39,9 @@ class Scrape:
             if counters is None or counters == VfCounters():  # zeros may mean that the driver does not count
                 continue
             pod = device.pods[0] if len(device.pods) == 1 else ""
+            labels = allocation.claim_namespace, pod, allocation.claim_name, plan.address
             for name, value in asdict(counters).items():
-                families[name].add_metric((allocation.claim_namespace, pod, allocation.claim_name, plan.address), value)
+                families[name].add_metric((*labels, titles.network_label(allocation)), value)
         return [family for family in families.values() if family.samples]
 
     def _read(self, address: str) -> Mapping[int, VfCounters]:

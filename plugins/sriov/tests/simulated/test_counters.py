@@ -25,6 +25,8 @@ def held(record, *pods):
 
 def test_one_request_to_the_pf_counts_each_vf_for_its_pod(node):
     alone, shared = (node.prepare(index, driver="vfio-pci") for index in (0, 1))
+    device = replace(alone.allocation.device, attributes={"entry": "network-sriov-0123456789"})
+    alone = replace(alone, allocation=replace(alone.allocation, device=device, device_class="lan"))
     node.card.set_counters(0, VfCounters(receive_bytes=100, transmit_bytes=7))
     node.card.set_counters(1, VfCounters(receive_bytes=200))
     before = node.card.listings
@@ -32,6 +34,7 @@ def test_one_request_to_the_pf_counts_each_vf_for_its_pod(node):
     found = scrape(node, held(alone, "dpdk"), held(shared, "a", "b"))
 
     assert node.card.listings == before + 1
+    assert [each.labels.pop("network") for each in found["dragoman_vf_receive_bytes"]] == ["lan", ""]
     assert [(each.labels, each.value) for each in found["dragoman_vf_receive_bytes"]] == [
         ({"namespace": "default", "pod": "dpdk", "claim": "claim-0", "device": node.card.path(0).name}, 100),
         ({"namespace": "default", "pod": "", "claim": "claim-1", "device": node.card.path(1).name}, 200),
