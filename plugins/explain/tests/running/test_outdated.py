@@ -414,3 +414,15 @@ def test_a_pod_with_a_dead_link_is_to_be_deleted_only_if_it_would_run_elsewhere(
     said = move_away(survey, "default/old")
 
     assert said.startswith(advice) if advice else not said
+
+
+def test_a_replacement_is_found_beyond_a_dead_rack():
+    claim, body = running({}), pod("old")
+    claim["metadata"]["generateName"] = "old-"
+    body["metadata"]["ownerReferences"] = [{"kind": "ReplicaSet", "controller": True}]
+    dead, healthy = ["p", *(f"p{index}" for index in range(40))], [f"q{index}" for index in range(40)]
+    slices = [on_parent(1500, name, taints=[TAINT]) for name in dead] + [on_parent(1500, name) for name in healthy]
+    objects = Listed([claim, body, nic({}), *map(node, dead + healthy)])
+    survey = Survey(objects, DRIVER, lambda *_: slices, lambda *_, **__: ParameterFindings())
+
+    assert move_away(survey, "default/old").startswith("delete the pod")

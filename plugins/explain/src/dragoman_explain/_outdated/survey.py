@@ -8,6 +8,7 @@ pod would get.
 
 import contextlib
 import itertools
+import zlib
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cache, cached_property, partial
@@ -32,12 +33,14 @@ from dragoman_hookspecs import (
     CheckParameters,
     DragomanError,
     Fault,
+    InvalidConfig,
     JsonObject,
     ObjectKind,
     ObjectReader,
     merge_parameters,
     select_parameters,
 )
+from dragoman_kit import schema
 from dragoman_kit.commands.kinds import (
     ADDRESS_POOLS,
     DEVICE_CLASSES,
@@ -48,6 +51,7 @@ from dragoman_kit.commands.kinds import (
     RESOURCE_SLICES,
 )
 from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.labels import LabelSelector
 
 type Outdated = Mapping[PodLink, Sequence[Change]]
 """The changes for each outdated link."""
@@ -90,6 +94,7 @@ class Survey:
         """The names of the StatefulSets' pods, by namespace."""
         self._by_name = cache(self._optional_objects)
         self._supply_on = cache(self._read_supply)
+        self._nodes_for = cache(self._selected_nodes)
 
     def of_node(self, node: str) -> Outdated:
         """Return the outdated links of one node, or of all for ""."""
@@ -149,7 +154,8 @@ class Survey:
         if not placement.can_move:
             return Destinations()
 
-        nodes = tuple(itertools.islice(placement.nodes(self._by_name(NODES, "").values()), _NODES_TRIED))
+        networks = frozenset(link.device_class for link in links if link.is_of_network)
+        nodes = tuple(itertools.islice(placement.nodes(self._nodes_for(networks)), _NODES_TRIED))
         supply, _ = self._supply_on(nodes, nodes)
         wanted = Counter((self._selectors(link), link.has_tolerations) for link in links)
         fitting = set(nodes) - {links[0].node}
@@ -160,6 +166,16 @@ class Survey:
         has_limit = bool(object_at(body, "status", "extendedResourceClaimStatus"))
         has_other_claims = len(objects_at(body, "spec", "resourceClaims")) + has_limit > len({e.claim for e in links})
         return Destinations(sorted(fitting), placement.doubt() or ("its other claims" if has_other_claims else ""))
+
+    def _selected_nodes(self, networks: Iterable[str]) -> list[JsonObject]:
+        """Return the nodes that these Networks select, shuffled, since an outage often hits a rack of similar names."""
+        nodes = list(self._by_name(NODES, "").values())
+        for name in networks:
+            if written := object_at(self._find(NETWORKS, "", name), "spec", "nodeSelector"):
+                with contextlib.suppress(InvalidConfig):
+                    selector = schema.decode(LabelSelector, written)
+                    nodes = [node for node in nodes if selector.matches(object_at(node, "metadata", "labels"))]
+        return sorted(nodes, key=lambda node: zlib.crc32(node["metadata"]["name"].encode()))
 
     def _links_of(self, pods: Collection[str]) -> list[PodLink]:
         namespaces = {pod.partition("/")[0] for pod in pods}
