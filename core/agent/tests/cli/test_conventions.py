@@ -175,3 +175,14 @@ def test_several_columns_that_do_not_fit_go_below_their_row():
         f"{'default/serial':49}  tty0",
         "    pods: serial",
     ]
+
+
+def test_a_late_column_gives_way_to_the_others():
+    claim = "default/web-c457f8bf8-r2f67-extended-resources-jm7pf"
+    columns, rows = ("claim", "pods", "addresses"), [[claim, "web-c457f8bf8-r2f67", "192.0.2.7/24"]]
+
+    assert narrow_tables.fitted(columns, rows, [], 80, ["claim"])[1:] == [
+        "web-c457f8bf8-r2f67  192.0.2.7/24",
+        f"    claim: {claim}",
+    ]
+    assert narrow_tables.fitted(columns, rows, [], 100, ["claim"])[1].startswith(claim)

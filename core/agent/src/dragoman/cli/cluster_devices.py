@@ -129,7 +129,7 @@ def _device(device: SliceDevice, held: Sequence[tuple[str, AllocationResult]], d
         holders=tuple(claim for claim, _ in held),
         note=f"tainted: {taints}" if taints else "",
         entry=attribute(ATTRIBUTE),
-        parent=attribute("parentIfName") or attribute("pfName"),
+        parent=titles.parent(attribute),
     )
 
 
@@ -149,7 +149,7 @@ def _allocation(
     network = "" if result.admin_access else titles.network(entry_name, result.device_class)
     return AllocationView(
         network=network or text_at(data.config, "reportAs", "name"),
-        parent=data.parent or (device.parent if device else ""),
+        parent=titles.parent(data.attribute) or (device.parent if device else ""),
         addresses=in_pod.ips if in_pod else assigned,
         claim=claim.ref.path,
         pods=tuple(name for name, _ in pods),

@@ -21,16 +21,21 @@ def output_option(*more: str) -> Callable[[Callable[..., Any]], Callable[..., An
 
 
 def show(
-    columns: Sequence[str], rows: Iterable[Sequence[Any]], output: str = "table", minor: Collection[str] | None = None
+    columns: Sequence[str],
+    rows: Iterable[Sequence[Any]],
+    output: str = "table",
+    minor: Collection[str] | None = None,
+    late: Collection[str] = (),
 ) -> None:
     """Print rows of JSON values. ``columns`` are the keys in JSON; ``failedFrees`` heads a table as FAILED FREES.
 
-    With ``minor``, a plain table is fitted to the terminal, and may lose those columns.
+    With ``minor``, a plain table is fitted to the terminal, and may lose those columns, or show the ``late`` ones last.
     """
     if output in {"json", "yaml"}:
         dump([dict(zip(columns, row, strict=True)) for row in rows], output)
     elif output == "table" and minor is not None and sys.stdout.isatty():
-        click.echo("\n".join(narrow_tables.fitted(columns, list(rows), minor, shutil.get_terminal_size().columns)))
+        width = shutil.get_terminal_size().columns
+        click.echo("\n".join(narrow_tables.fitted(columns, list(rows), minor, width, late)))
     else:
         for line in table(columns, rows):
             click.echo(line)

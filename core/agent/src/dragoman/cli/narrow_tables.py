@@ -13,10 +13,17 @@ _NARROWEST: Final = 24
 """The least width in which the last column is wrapped. With less, its values go below their row."""
 
 
-def fitted(columns: Sequence[str], rows: Sequence[Sequence[Any]], minor: Collection[str], width: int) -> list[str]:
+def fitted(
+    columns: Sequence[str],
+    rows: Sequence[Sequence[Any]],
+    minor: Collection[str],
+    width: int,
+    late: Collection[str] = (),
+) -> list[str]:
     """Return the lines of a table. If it is too wide, its ``minor`` and its empty columns are left out.
 
-    The values of columns that still do not fit go below their row, each after its column's name.
+    The ``late`` columns then move to the end. The values of columns that still do not fit go below their row, each
+    after its column's name.
     """
     lines = table(columns, rows)
     if max(map(len, lines)) <= width:
@@ -27,6 +34,7 @@ def fitted(columns: Sequence[str], rows: Sequence[Sequence[Any]], minor: Collect
         for index, column in enumerate(columns)
         if column not in minor and (not rows or any(row[index] not in (None, "", [], {}) for row in rows))
     ]
+    kept.sort(key=lambda index: columns[index] in late)
     cells = [table([columns[index]], [[row[index]] for row in rows]) for index in kept]  # each with its heading first
     widths = [max(map(len, column)) + _GAP for column in cells]
     fitting = max(1, sum(end - _GAP <= width for end in itertools.accumulate(widths)))  # a number of columns

@@ -18,7 +18,7 @@ from dragoman.plugins import PluginState, PluginStatus
 from dragoman.status.usage import amount
 from dragoman.status.views import AllocationView, DeviceView
 from dragoman_hookspecs import Device, Health, HealthReport
-from dragoman_kit import entries
+from dragoman_kit import entries, titles
 from dragoman_kit._problems import NO_FACTS, OptionalFacts
 from dragoman_kit.json_access import text_at
 from dragoman_kit.redaction import redact
@@ -78,7 +78,7 @@ def network_name(row: AllocationRow) -> str:
 
 
 def _parent(device: Device) -> str:
-    return str(device.attributes.get("parentIfName") or device.attributes.get("pfName") or "")
+    return titles.parent(lambda key: str(device.attributes.get(key) or ""))
 
 
 def _with_scan_state(status: PluginStatus, degraded: Degraded | None) -> PluginStatus:

@@ -91,7 +91,8 @@ def _show(first: Sequence[str], rows: Sequence[dict[str, Any]], output: str) -> 
         if all(row["interface"] in (None, row["network"]) for row in rows):
             hidden.add("interface")
         columns = [column for column in (*first, *COLUMNS) if column not in hidden]
-    show(columns, [[row[column] for column in columns] for row in rows], output, minor=())
+    # The name of a limit's claim alone nearly fills a terminal.
+    show(columns, [[row[column] for column in columns] for row in rows], output, minor=(), late=("claim", "failure"))
 
 
 def _brief(row: dict[str, Any]) -> dict[str, Any]:
