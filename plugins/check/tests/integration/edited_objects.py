@@ -41,6 +41,9 @@ EDITS = {
         "ranges": [{"cidr": "198.51.100.0/24"}],
         "routes": [{"destination": "203.0.113.0/24"}],
         "namespaces": ["shop"],
+        "namespaceSelector": {"matchLabels": {"team": "shop"}},
+        "groupBy": "rack",
+        "fixed": [{"namespace": "shop", "addresses": ["192.0.2.50"]}],
         "detectConflicts": True,
         "network": "other",
         "allowOverlap": True,
@@ -92,4 +95,6 @@ EDITS = {
 
 def written(kind, **edits):
     version, spec = SPECS[kind]
+    if "groupBy" in edits:  # It is valid only with a group.
+        edits["ranges"] = [spec["ranges"][0] | {"group": ["a"]}]
     return {"apiVersion": version, "kind": kind, "metadata": {"name": "lan"}, "spec": spec | edits}
