@@ -13,7 +13,7 @@ import msgspec
 from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman.model.claims import parameters
 from dragoman.model.claims.claim import AllocationResult, Claim, StatusEntry
-from dragoman.reload.fragments.fragment import Fragment, essentials
+from dragoman.reload.fragments.fragment import Fragment, essentials, networks_by_entry
 from dragoman.status.api_objects import Slice, SliceDevice
 from dragoman.status.usage import amount, with_networks
 from dragoman.status.views import AllocationView, DeviceView
@@ -23,7 +23,6 @@ from dragoman_kit.claims import StatusData
 from dragoman_kit.entries import ATTRIBUTE
 from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.redaction import redact
-from dragoman_kit.wording import some
 
 
 class DeviceId(NamedTuple):
@@ -86,13 +85,10 @@ def with_rules(
 
 def with_origins(published: Mapping[DeviceId, DeviceView], bodies: Iterable[JsonObject]) -> dict[DeviceId, DeviceView]:
     """Return the devices with the networks that these ConfigFragments were generated from."""
-    origins: dict[str, dict[str, None]] = defaultdict(dict)  # ordered sets, by entry
-    for fragment in (Fragment(source=essentials(body)) for body in bodies):
-        for entry in fragment.entry_names if fragment.origin else ():
-            origins[entry][fragment.origin] = None
+    names = networks_by_entry(Fragment(source=essentials(body)) for body in bodies)
     # Equal devices of many nodes share one view, and go on doing so.
     distinct = {id(view): view for view in published.values()}
-    named = with_networks(distinct.values(), {entry: some(list(names)) for entry, names in origins.items()})
+    named = with_networks(distinct.values(), names)
     by_id = dict(zip(distinct, named, strict=True))
     return {key: by_id[id(view)] for key, view in published.items()}
 

@@ -30,7 +30,7 @@ from dragoman.reload.fragments import saved
 from dragoman.reload.fragments.client import FragmentClient
 from dragoman.reload.fragments.composition import is_usable
 from dragoman.reload.fragments.extension import FragmentExtension
-from dragoman.reload.fragments.fragment import KIND, Fragment, of_drop_in, parse
+from dragoman.reload.fragments.fragment import KIND, Fragment, networks_by_entry, of_drop_in, parse
 from dragoman.reload.live_settings import LiveSettings
 from dragoman.settings import Loaded, Settings
 from dragoman.settings.installed import MANAGER_PART, Installed
@@ -106,6 +106,10 @@ class Fragments:
         """Return the origin of each entry that comes from a generated fragment, by the entry's name."""
         added = self._in_force.compose(self._live.now).added
         return {name: addition.origin for (_, name), addition in added.items() if addition.origin}
+
+    def entry_networks(self) -> Mapping[str, str]:
+        """Return ``networks_by_entry`` of the fragments in force."""
+        return networks_by_entry(self._in_force.fragments)
 
     def pools(self) -> list[PoolConfig]:
         """Return the pools of the fragments in force."""

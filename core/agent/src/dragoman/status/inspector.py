@@ -114,7 +114,7 @@ class Inspector:
     def devices(self, decisions: Sequence[Decision]) -> list[DeviceView]:
         """Return the rows of ``dragoman devices``."""
         views = device_views(decisions, self.inventory.degraded(), self.health.reports(), self.ledger.of_device)
-        return with_networks(views, self.isolation.call(self.fragments.entry_origins) or {})
+        return with_networks(views, self.isolation.call(self.fragments.entry_networks) or {})
 
     def allocations(self) -> list[AllocationView]:
         """Return the rows of ``dragoman allocations``."""

@@ -27,9 +27,8 @@ def amount(name: str, total: str, shares: Iterable[Mapping[str, str]], driver: s
     return Amount(total=total, free="0" if free.nanos < 0 else free.text)
 
 
-def with_networks(views: Iterable[DeviceView], origins: Mapping[str, str]) -> list[DeviceView]:
-    """Return the views with their ``network``. ``origins`` has what each entry was generated from, by its name."""
-    names = {entry: origin.replace("network ", "") for entry, origin in origins.items()}
+def with_networks(views: Iterable[DeviceView], names: Mapping[str, str]) -> list[DeviceView]:
+    """Return the views with their ``network``. ``names`` is the result of ``networks_by_entry``."""
     return [msgspec.structs.replace(view, network=names[view.entry]) if view.entry in names else view for view in views]
 
 

@@ -6,7 +6,7 @@ from typing import Final
 from dragoman_allocator.accounting.extended import IMPLICIT
 from dragoman_explain._model.cluster_state import ClusterState
 from dragoman_explain._model.report import Report, State
-from dragoman_explain._waiting.bound_pod import BYPASSED
+from dragoman_explain._waiting.bound_pod import BYPASS_ADVICE, BYPASS_CAUSE
 from dragoman_hookspecs import Cause, ObjectReader
 from dragoman_kit.commands.kinds import NODES
 from dragoman_kit.nodes import kubelet_without_limits
@@ -32,7 +32,6 @@ def with_refused_limit(cluster: ClusterState, report: Report, objects: ObjectRea
         advice = "it needs Kubernetes 1.36, with the feature gate DRAExtendedResource on; or use a claim"
         cause = Cause(text=text, advice=advice)
     else:
-        why, _, advice = BYPASSED.partition("; ")
-        cause = Cause(text=f"it got no device for {resource}: {why}", advice=advice)
+        cause = Cause(text=f"it got no device for {resource}: {BYPASS_CAUSE}", advice=BYPASS_ADVICE)
     text = f"failed because {cause.text}"
     return replace(report, state=State.STUCK, text=text, causes=[cause, *report.causes], main_cause=cause)

@@ -10,10 +10,9 @@ from dragoman_explain._model.cluster_state import ClusterState
 from dragoman_explain._model.pods import PodDetails
 from dragoman_explain._waiting import allocation_text
 
-BYPASSED: Final = (
-    "spec.nodeName bypassed the scheduler, and only the scheduler allocates devices; "
-    "recreate the pod with a nodeSelector instead"
-)
+BYPASS_CAUSE: Final = "spec.nodeName bypassed the scheduler, and only the scheduler allocates devices"
+BYPASS_ADVICE: Final = "recreate the pod with a nodeSelector instead"
+BYPASSED: Final = f"{BYPASS_CAUSE}; {BYPASS_ADVICE}"
 
 
 def obstacles(cluster: ClusterState, pod: PodDetails, node: str, claim: ResourceClaim) -> Iterator[Reason]:

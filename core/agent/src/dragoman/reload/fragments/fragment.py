@@ -6,7 +6,8 @@ Where two fragments conflict, the older one has *precedence*.
 """
 
 import dataclasses
-from collections.abc import Iterator, Mapping
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Final, NamedTuple
 
@@ -28,6 +29,7 @@ from dragoman_kit.networks import (
     DefinitionEntry,
     network_of_fragment,
 )
+from dragoman_kit.wording import some
 
 KIND: Final = CONFIG_FRAGMENT
 PRECEDENCE_ANNOTATION: Final = "dragoman.dev/precedence"
@@ -163,6 +165,16 @@ def _names_in(section: object) -> Iterator[str]:
     for items in section.values():
         if isinstance(items, list):
             yield from (str(item["name"]) for item in items if isinstance(item, dict) and "name" in item)
+
+
+def networks_by_entry(fragments: Iterable[Fragment]) -> dict[str, str]:
+    """Return the names of the Networks or Multus definitions that have generated each entry, as a short list."""
+    names: defaultdict[str, dict[str, None]] = defaultdict(dict)  # ordered sets
+    for fragment in fragments:
+        if name := fragment.network or fragment.definition:
+            for entry in fragment.entry_names:
+                names[entry][name] = None
+    return {entry: some(list(of_entry)) for entry, of_entry in names.items()}
 
 
 def essentials(body: JsonObject) -> JsonObject:
