@@ -36,7 +36,8 @@ class History:
         self._api = api
         self._dice = random.Random(seed)
         self._names = (f"{self.prefix}{number}n" for number in itertools.count())
-        self._subnets = [f"10.{seed % 250}.{number}.0" for number in range(3)]
+        # The sandbox's Services begin at 10.96.0.0, and a Network in their range is invalid.
+        self._subnets = [f"10.{seed % 96}.{number}.0" for number in range(3)]
         self._namespace_label = f"example.com/{self.prefix}team"
         self._node_labels = (f"example.com/{self.prefix}model{number}" for number in itertools.count())
         self._stuck = None
