@@ -26,6 +26,7 @@ from dragoman_pool_status.kinds import BUILT_IN, CLAIMS, OWN, RULES, SLICES
 from dragoman_testkit.waiting import until
 
 from .memorycluster import MemoryCluster
+from .poolcommand import SHARED
 from .poolcontroller import answered, devices, running
 from .poolobjects import claim, request, rule, slice_
 
@@ -59,6 +60,16 @@ class TestAnswers:
             cluster.put(OWN.path, request(uid="u2"))
 
             assert devices(cluster) == (5, 1, 4, 0)
+
+    def test_claims_with_equal_shares_of_a_device_each_count(self, cluster: MemoryCluster) -> None:
+        cluster.put(SLICES, slice_() | {"spec": slice_()["spec"] | {"devices": [SHARED]}})
+        for name, share in {"a": "4Gi", "b": "4Gi", "c": "1Gi"}.items():
+            cluster.put(CLAIMS, claim(name, "d1", consumedCapacity={"bw": share}))
+        with running(cluster):
+            cluster.put(OWN.path, request())
+
+            (pool,) = cluster.wait_for(OWN.of("q"), answered)["status"]["pools"]
+            assert pool["shareableSummary"]["capacity"][0]["available"] == "1Gi"
 
     def test_a_request_about_an_incomplete_pool_waits_for_its_last_slice(self, cluster: MemoryCluster) -> None:
         cluster.put(SLICES, slice_("first", count=2))

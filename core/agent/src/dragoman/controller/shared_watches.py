@@ -21,13 +21,13 @@ import zlib
 from collections.abc import Awaitable, Callable, Iterator, Mapping
 from concurrent.futures import Future
 from dataclasses import dataclass, field
-from typing import Any, Final, NamedTuple
+from typing import Any, Final
 
 import msgspec
 
 from dragoman.aio.clock import Clock
 from dragoman.kube.client.collection import SYNCED, Emit, follow
-from dragoman.kube.client.known_objects import Key
+from dragoman.kube.client.known_objects import Key, key_of
 from dragoman.kube.client.pages import split_query
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.client.retry import persistently
@@ -45,7 +45,7 @@ _GOOD_RATIO: Final = 10
 """An object that shrinks less than this is unlike those in the dictionary."""
 
 
-class _Packed(NamedTuple):
+class _Packed(msgspec.Struct, frozen=True, gc=False):
     """A compressed object."""
 
     data: bytes
@@ -124,9 +124,9 @@ class _Feed:
             if type_ == SYNCED:
                 self._synced = packed
             elif type_ == "DELETED":
-                self._objects.pop(Key.of(item), None)
+                self._objects.pop(key_of(item), None)
             else:
-                self._objects[Key.of(item)] = packed
+                self._objects[key_of(item)] = packed
             for inbox in self._inboxes:
                 inbox.put((type_, packed))
 
@@ -151,7 +151,7 @@ class _Filter:
         if type_ == SYNCED:
             self.changed(type_, item)
             return
-        key = Key.of(item)
+        key = key_of(item)
         if type_ != "DELETED" and self._matches(item):
             self.changed("MODIFIED" if key in self.shown else "ADDED", item)
             self.shown.add(key)

@@ -31,9 +31,9 @@ class Part:
     counts: Counts
     reserved: list[int]
     """The addresses that nodes, or claims with another source, have."""
-    spare: frozenset[str]
+    spare: tuple[str, ...]
     """The names of the nodes' blocks that have a free address."""
-    unshared: frozenset[str]
+    unshared: tuple[str, ...]
     """The names of the nodes' blocks that have a used address of which whereabouts does not know."""
     links: frozenset[tuple[str, int]]
     """The parents and VLANs of the devices that have addresses from the pool."""
@@ -180,5 +180,5 @@ def _recount(tally: Tally, key: int, segment: Segment, occupancy: Occupancy, ip_
     )
 
 
-def _blocks_with(addresses: IpSet, blocks: Sequence[BlockRecord]) -> frozenset[str]:
-    return frozenset(block.name for block in blocks if addresses.within(block.network))
+def _blocks_with(addresses: IpSet, blocks: Sequence[BlockRecord]) -> tuple[str, ...]:
+    return tuple(block.name for block in blocks if addresses.within(block.network))

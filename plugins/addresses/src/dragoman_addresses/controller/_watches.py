@@ -52,12 +52,12 @@ class BlockRecord:
     node: str
     """The node that has claimed the block. Empty for the block of a stable address."""
     metadata_json: bytes
-    """Few blocks' metadata is ever read, and as text it takes a third of the memory."""
+    """The rest of the metadata. Few blocks' is ever read, and as text it takes a third of the memory."""
 
     @property
     def metadata(self) -> JsonObject:
         """The object's metadata, without ``managedFields``."""
-        return msgspec.json.decode(self.metadata_json, type=dict[str, Any])
+        return {"name": self.name, "uid": self.uid} | msgspec.json.decode(self.metadata_json, type=dict[str, Any])
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -154,14 +154,15 @@ class Watches:
 
 def block_record(body: JsonObject) -> BlockRecord:
     """Read an AddressBlock object."""
-    metadata = {key: value for key, value in body["metadata"].items() if key != "managedFields"}
+    metadata = body["metadata"]
+    rest = {key: value for key, value in metadata.items() if key not in ("name", "uid", "managedFields")}
     node = body.get("spec", {}).get("nodeName", "")
     return BlockRecord(
         name=sys.intern(metadata["name"]),
         uid=sys.intern(metadata["uid"]),
         network=network_of(body),
         node=sys.intern(node),
-        metadata_json=msgspec.json.encode(metadata),
+        metadata_json=bytes(memoryview(msgspec.json.encode(rest))),  # a copy, without the encoder's spare room
     )
 
 

@@ -11,7 +11,7 @@ import msgspec
 
 from dragoman.aio.clock import Clock
 from dragoman.kube.client.decoding import read
-from dragoman.kube.client.known_objects import Key, KnownObjects, Version
+from dragoman.kube.client.known_objects import Key, KnownObjects, Version, key_of, split_key
 from dragoman.kube.client.pages import Page, read_pages, split_query
 from dragoman.kube.client.reflector import Position, Reflector
 from dragoman.kube.client.rest import KubeClient
@@ -77,7 +77,7 @@ class _Changes:
                 gone = set(self.known.versions)
             for count, raw in enumerate(page.items or (), start=1):
                 item = read(raw, dict[str, Any])
-                key, version = Key.of(item), Version.of(item)
+                key, version = key_of(item), Version.of(item)
                 gone.discard(key)
                 self.known.check_listed(key, version)
                 self._update(item, version)
@@ -98,12 +98,12 @@ class _Changes:
         item = read(event.object, dict[str, Any])
         if event.type != "DELETED":
             self._update(item, Version.of(item))
-        elif self.known.versions.pop(Key.of(item), None):
+        elif self.known.versions.pop(key_of(item), None):
             self._emit("DELETED", item)
         self.known.note_event(event.type, item)
 
     def _update(self, item: JsonObject, version: Version) -> None:
-        key, versions = Key.of(item), self.known.versions
+        key, versions = key_of(item), self.known.versions
         # An object with another UID was deleted and recreated, so emit both.
         if key in versions and versions[key].uid != version.uid:
             self._forget(key)
@@ -112,6 +112,12 @@ class _Changes:
             self._emit("MODIFIED" if previous else "ADDED", item)
 
     def _forget(self, key: Key) -> None:
-        uid, resource_version, _ = self.known.versions.pop(key)
-        metadata = {"name": key.name, "namespace": key.namespace, "uid": uid, "resourceVersion": resource_version}
+        version = self.known.versions.pop(key)
+        namespace, name = split_key(key)
+        metadata = {
+            "name": name,
+            "namespace": namespace,
+            "uid": version.uid,
+            "resourceVersion": version.resource_version,
+        }
         self._emit("DELETED", {"metadata": metadata})

@@ -17,7 +17,7 @@ import sys
 from collections import deque
 from collections.abc import Mapping
 from http import HTTPStatus
-from typing import Final, NamedTuple
+from typing import Final
 
 import msgspec
 
@@ -30,20 +30,24 @@ _CHECKED_DELETIONS: Final = 3
 """How many of the latest deletions are remembered for the spot check."""
 
 
-class Key(NamedTuple):
-    """Identifies an object in a collection. ``namespace`` is empty for a cluster-scoped object."""
-
-    namespace: str
-    name: str
-
-    @classmethod
-    def of(cls, item: JsonObject) -> Key:
-        """Return an object's key."""
-        metadata = item["metadata"]
-        return cls(sys.intern(str(metadata.get("namespace", ""))), sys.intern(str(metadata["name"])))
+type Key = str
+"""Identifies an object in a collection: ``namespace/name``, or ``name`` for a cluster-scoped object."""
 
 
-class Version(NamedTuple):
+def key_of(item: JsonObject) -> Key:
+    """Return an object's key. It is the same string as in each informer's cache, and so takes no further memory."""
+    metadata = item["metadata"]
+    namespace, name = metadata.get("namespace"), str(metadata["name"])
+    return sys.intern(f"{namespace}/{name}" if namespace else name)
+
+
+def split_key(key: Key) -> tuple[str, str]:
+    """Return the namespace, which may be empty, and the name."""
+    namespace, _, name = key.rpartition("/")
+    return namespace, name
+
+
+class Version(msgspec.Struct, frozen=True, gc=False):
     """Identifies one state of an object."""
 
     uid: str
@@ -57,7 +61,7 @@ class Version(NamedTuple):
         # The object in a watch event has these two keys, but the items of most lists do not.
         content = [value for key, value in item.items() if key not in ("apiVersion", "kind")]
         uid, resource_version = (str(item["metadata"].get(key, "")) for key in ("uid", "resourceVersion"))
-        return cls(uid, resource_version, hash(msgspec.json.encode(content)))
+        return cls(sys.intern(uid), resource_version, hash(msgspec.json.encode(content)))
 
     @property
     def revision(self) -> int:
@@ -93,7 +97,7 @@ class KnownObjects:
         """Note that ``versions`` includes this event."""
         self._revision = _revision(str(item["metadata"].get("resourceVersion", "")))
         if type_ == "DELETED":
-            self._deletions.append((Key.of(item), self._revision))
+            self._deletions.append((key_of(item), self._revision))
 
     def check_listed(self, key: Key, listed: Version) -> None:
         """Report a restore if a listed object was last changed before the watch stopped, but is not as it was seen."""
@@ -102,7 +106,7 @@ class KnownObjects:
         known = self.versions.get(key)
         # The digests are not compared, because a digest also changes when an upgraded server adds defaults.
         if known is None or (known.uid, known.revision) != (listed.uid, listed.revision):
-            self._report(f"{key.name} is back at version {listed.revision}")
+            self._report(f"{split_key(key)[1]} is back at version {listed.revision}")
 
     async def can_resume(self, version: str) -> bool:
         """Return whether the spot check passes for a watch that stopped at this version. Raises like a list."""
@@ -134,17 +138,18 @@ class KnownObjects:
                 raise
             return False
         if known and not on_server:
-            self._report(f"{key.name} is missing from version {self._revision}")
+            self._report(f"{split_key(key)[1]} is missing from version {self._revision}")
         return on_server == known
 
     async def _read(self, key: Key, options: Mapping[str, str]) -> Version | None:
         """Return the object's version on the server, or None if it does not exist, and check it for a restore."""
         path = self._path
-        if key.namespace and "/namespaces/" not in path:
+        namespace, name = split_key(key)
+        if namespace and "/namespaces/" not in path:
             # With the namespace in the path, the server reads one key instead of filtering all objects.
             group, _, plural = path.rpartition("/")
-            path = api_path(f"{group}/namespaces", key.namespace, plural)
-        fields = [self._selectors.get("fieldSelector"), field_selector({"metadata.name": key.name})]
+            path = api_path(f"{group}/namespaces", namespace, plural)
+        fields = [self._selectors.get("fieldSelector"), field_selector({"metadata.name": name})]
         query = {**self._selectors, **options, "fieldSelector": ",".join(filter(None, fields))}
         page = decode(f"list {path}", await self._client.get(path, query), Page[JsonObject])
 
