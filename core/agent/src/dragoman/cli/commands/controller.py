@@ -11,6 +11,7 @@ from dragoman.cli import descriptors, malloc
 from dragoman.cli.options import Options
 from dragoman.controller.host import ControllerHost
 from dragoman.controller.leader_election import Lease
+from dragoman.kube.client import lean_import
 from dragoman.kube.client.access import Access
 from dragoman.plugins import PluginSet, PluginState, Sections, StartupRefused, contexts, load
 from dragoman.plugins.from_images import image_distributions
@@ -62,12 +63,14 @@ def controller(
     """
     if lease_namespace and (error := dns_label(lease_namespace)):  # ``dns_label`` returns what is wrong with a name
         raise click.BadParameter(error, param_hint="--lease-namespace")
+    lean_import.import_official_client()
     settings = cluster_wide.load(options.source)
     logs.configure("debug" if options.debug else settings.logging.level, settings.logging.format)
     logs.enable_stack_dumps()
     settings = cluster_wide.load_for(options.source, descriptors.installed(blocked=settings.blocked_plugins))
     lease = Lease(namespace=lease_namespace or _default_namespace(settings)) if leader_elect else None
     malloc.use_one_arena()
+    malloc.return_large_blocks()
     asyncio.run(_run(settings, listen, lease))
 
 
