@@ -55,8 +55,8 @@ def broken(context, settings):
 
 plugin = (
     DeviceManager(type="leaky", settings_key="leaky", settings=Login, create=Manager),
-    Writer(settings_key="broken", settings=Login, create=broken),
-    Writer(settings_key="mistyped", settings=Login, create=broken),
+    NodeService(settings_key="broken", settings=Login, create=broken),
+    NodeService(settings_key="mistyped", settings=Login, create=broken),
 )
 """
 

@@ -214,17 +214,17 @@ async def test_a_pod_with_net_raw_starts_on_a_bridge_port_whose_checksum_offload
 @pytest.mark.variation
 async def test_a_checked_link_gets_its_ipv6_back_after_its_parent_had_less_than_1280(node):
     def reported():
-        (device,) = node.claim_of("app")["status"]["devices"]
+        (device,) = node.claim_of("dipped")["status"]["devices"]
         return device["networkData"]["ips"]
 
     async def has_ipv6():
-        await eventually(lambda: connects(node, "app", OWN6, "2001:db8:7::1"), "IPv6 works")
+        await eventually(lambda: connects(node, "dipped", OWN6, "2001:db8:7::1"), "IPv6 works")
         await node.until(lambda: reported() == STATIC["addresses"], "the claim has both addresses")
 
-    create(node, "app", parameters=STATIC | {"routes": [{"destination": "2001:db8:7::/64"}]})
+    create(node, "dipped", parameters=STATIC | {"routes": [{"destination": "2001:db8:7::/64"}]})
     packets.run(node.wire.path, "ip", "route", "replace", "2001:db8::/64", "dev", "lan")
-    await node.running("app")
-    await node.attached("app")
+    await node.running("dipped")
+    await node.attached("dipped")
 
     ip(f"link set {UPLINK} mtu 900")
     await node.until(lambda: reported() == [f"{OWN4}/24"], "the claim has no IPv6 address")

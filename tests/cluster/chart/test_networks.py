@@ -29,7 +29,7 @@ def test_by_default_the_controller_serves_networks_and_all_its_writes_of_their_k
 
 def test_a_disabled_plugin_has_no_rights():
     found = render({"plugins.network.enabled": False})
-    assert not {"networks", "configfragments"} & resources(found)
+    assert not {"networks/status", "configfragments"} & resources(found)  # the policy controller reads Networks
     assert POLICY not in found
 
 

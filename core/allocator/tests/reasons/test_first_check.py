@@ -91,7 +91,8 @@ def test_the_first_finding_is_the_check_that_the_search_stops_at(cluster: Cluste
         told = {each.device: each.findings[0].check for each in told_of.devices if each.findings}
         # Devices that fit alone are turned down for those chosen before them; a search for all ends at the first.
         for device, check in seen.items():
-            if (check, told.get(device)) != (Check.COUNTERS, Check.CONSTRAINT):  # those took its counters
+            lost_its_counters = check is Check.COUNTERS and told.get(device) in (Check.TAINT, Check.CONSTRAINT)
+            if not lost_its_counters:
                 assert told.get(device, check) is check
         if told_of.wanted is not None:
             assert told.keys() <= seen.keys()
