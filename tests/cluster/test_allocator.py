@@ -2,10 +2,10 @@
 
 import pytest
 
-from tests import extended
 from tests.cluster.harness.case import Case
 from tests.cluster.harness.programs import build
 from tests.cluster.harness.scenarios import worlds
+from tests.support import extended
 
 SCENES, CLAIMS = 8, 25
 

@@ -7,12 +7,12 @@ from dataclasses import replace
 import pytest
 import yaml
 
-from tests import extended
 from tests.cluster.harness import objects
 from tests.cluster.harness.api import Object
 from tests.cluster.harness.case import Case
 from tests.cluster.harness.programs import build
 from tests.cluster.harness.scenarios import stuck
+from tests.support import extended
 
 
 @pytest.mark.parametrize("kind", extended.unless_in(stuck.STUCK, ci=["others hold all devices", "capacity is used up"]))

@@ -10,7 +10,7 @@ from dragoman_testkit import netns as namespaces
 from tests.cluster.harness.nodes import files
 from tests.cluster.harness.programs import build, helm
 from tests.cluster.harness.tools import environment
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 CLIENTS = {
     "kubectl": lambda: [build.programs() / "kubectl", "get", "nodes"],

@@ -4,8 +4,8 @@ import subprocess
 
 import pytest
 
-from tests.client_table import ROWS, serving, write_certificates
 from tests.cluster.harness.programs import build
+from tests.support.client_table import ROWS, serving, write_certificates
 
 COMMANDS = {"GET": ["version"], "POST": ["create", "namespace", "shop", "--validate=false"]}
 """With ``--raw``, kubectl streams the bodies, and repeats fewer requests than in its other commands."""

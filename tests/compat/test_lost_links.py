@@ -11,9 +11,9 @@ from tests.compat.commits import V0_1_7, V0_1_8
 from tests.compat.releases import create_environment, each_release
 from tests.e2e.setups.containers import unlisted_containers
 from tests.e2e.trial import UPLINK
-from tests.iproute import ip
 from tests.policy import packets
 from tests.policy.sites import app, make_site, pod, policy
+from tests.support.iproute import ip
 
 pytestmark = [
     pytest.mark.kernel,

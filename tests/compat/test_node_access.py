@@ -13,7 +13,7 @@ from tests.compat.releases import each_release
 from tests.e2e.netfilter import nft, source_seen
 from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 pytestmark = [
     pytest.mark.kernel,

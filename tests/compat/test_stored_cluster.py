@@ -17,10 +17,10 @@ from dragoman_multus._pod.admission import admit
 from dragoman_testkit import objects
 from dragoman_testkit.contract.addresses import RunningProvider
 from dragoman_testkit.sandbox.apiserver import ApiServer
-from tests import forks
 from tests.compat.recorders import KINDS
 from tests.compat.recorders.guests import launcher_pod
 from tests.compat.stored import GUESTS, NETWORK_OBJECTS, POLICIES, SINCE_0_1_1, SINCE_0_1_2, records, restore
+from tests.support import forks
 
 pytestmark = pytest.mark.variation
 

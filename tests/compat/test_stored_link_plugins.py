@@ -14,7 +14,7 @@ from dragoman_testkit.bench import context
 from dragoman_testkit.contract import LinkBench
 from tests.compat.stored import SINCE_0_1_2, SINCE_0_1_7, attachments
 from tests.e2e.netfilter import nft
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 pytestmark = pytest.mark.kernel
 EACH_RELEASE = pytest.mark.parametrize("stored", SINCE_0_1_2, ids=str)

@@ -7,12 +7,12 @@ import pytest
 
 from dragoman_policy._plugin import link_plugin
 from dragoman_testkit.waiting import eventually
-from tests import extended
 from tests.compat.recorders.policy import PODS
 from tests.compat.stored import POLICIES, attachments, restore, with_uid_of
 from tests.e2e.setups.policy_pods import NEEDS_API
 from tests.policy import packets
 from tests.policy.sites import flows, make_site
+from tests.support import extended
 
 pytestmark = [
     pytest.mark.kernel,

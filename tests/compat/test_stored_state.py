@@ -46,7 +46,7 @@ from tests.compat.stored import (
     opened,
     records,
 )
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 _ETH_P_IP = 0x0800
 

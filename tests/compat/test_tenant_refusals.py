@@ -17,9 +17,9 @@ from tests.compat.releases import each_release
 from tests.e2e.setups.boots import new_boot
 from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
-from tests.iproute import ip
 from tests.objects.addresses import address_pool
 from tests.objects.selectors import spellings
+from tests.support.iproute import ip
 
 pytestmark = [pytest.mark.kernel, pytest.mark.asyncio(loop_scope="session"), pytest.mark.variation]
 prepare_environment()

@@ -17,7 +17,7 @@ import yaml
 
 from dragoman_testkit import objects
 from tests.e2e.trial import UPLINK
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 pytestmark = pytest.mark.variation
 

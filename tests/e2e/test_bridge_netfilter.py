@@ -27,7 +27,7 @@ from tests.e2e.setups.bridged import (
     sources_seen,
     with_prefix,
 )
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 pytestmark = [pytest.mark.nftables, pytest.mark.skipif(not SYSCTLS.exists(), reason="br_netfilter is not loaded")]
 

@@ -8,7 +8,7 @@ from dragoman_testkit import netns, objects
 from dragoman_testkit._dhcp_server import Offer, Received, serving
 from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.waiting import eventually
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 pytestmark = pytest.mark.variation
 

@@ -11,8 +11,8 @@ from dragoman.status.ledger_monitor import PROBE_INTERVAL
 from dragoman_testkit import objects
 from dragoman_testkit.objects import DRIVER
 from dragoman_testkit.waiting import eventually
-from tests.disks import block_disk, fill, frozen, small_disk
 from tests.e2e.trial import MakeTrial, Trial
+from tests.support.disks import block_disk, fill, frozen, small_disk
 
 pytestmark = pytest.mark.variation
 

@@ -11,8 +11,8 @@ from dragoman_testkit._dhcp_server import Offer, serving
 from tests.e2e.setups.multus import KEY
 from tests.e2e.trial import UPLINK
 from tests.faults.signals import node_status
-from tests.iproute import ip
-from tests.kubevirt import Namespace, interface_of, take_link
+from tests.support.iproute import ip
+from tests.support.kubevirt import Namespace, interface_of, take_link
 
 pytestmark = pytest.mark.variation
 

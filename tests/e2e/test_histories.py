@@ -18,7 +18,7 @@ from tests.e2e.histories.settling import attempts
 from tests.e2e.setups import multus
 from tests.e2e.setups.multus import SERVED, controller
 from tests.e2e.trial import UPLINK
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 pytestmark = pytest.mark.variation
 

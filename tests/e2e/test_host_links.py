@@ -6,7 +6,7 @@ from dragoman_kit.netlink import Netlink
 from dragoman_testkit import objects
 from dragoman_testkit.waiting import eventually
 from tests.e2e.trial import UPLINK
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 
 async def test_links_that_the_host_began_to_use_are_refused_at_prepare_and_withdrawn_by_the_next_scan(make_trial):

@@ -15,7 +15,7 @@ from tests.e2e.setups.containers import unlisted_containers
 from tests.e2e.setups.pod_network import inside
 from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 MANIFEST = thirdparty.LINK_GROUP / "pod.yaml"
 LOCKED = {"linkPlugins": {"group": {"id": 3}}, "locked": ["linkPlugins.group"]}

@@ -4,9 +4,9 @@ import pytest
 
 from dragoman_testkit import objects
 from dragoman_testkit.waiting import eventually
-from tests import forks
 from tests.e2e.trial import UPLINK
 from tests.objects.selectors import spellings
+from tests.support import forks
 
 pytestmark = pytest.mark.variation
 SELECTORS = {"pool": "storage", "parentIfName": UPLINK, "deviceManager": "macvlan"}

@@ -10,8 +10,8 @@ import pytest
 from dragoman_testkit import objects
 from dragoman_testkit.waiting import eventually
 from tests.e2e.trial import UPLINK
-from tests.kubevirt import Namespace, take_link
 from tests.objects.addresses import address_pool
+from tests.support.kubevirt import Namespace, take_link
 
 pytestmark = [pytest.mark.nftables, pytest.mark.variation]
 

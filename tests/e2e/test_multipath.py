@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 pytestmark = pytest.mark.variation
 

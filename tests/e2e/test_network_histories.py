@@ -13,13 +13,13 @@ import pytest
 
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
-from tests import forks
 from tests.compat.releases import create_environment
 from tests.e2e.network_histories.checker import Checker
 from tests.e2e.network_histories.history import History
 from tests.e2e.network_histories.model import NAMESPACES
 from tests.e2e.network_histories.pods import STATEFUL_SETS, WIRE, Pods
-from tests.iproute import ip
+from tests.support import forks
+from tests.support.iproute import ip
 
 pytestmark = pytest.mark.variation
 

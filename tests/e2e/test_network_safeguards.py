@@ -14,8 +14,8 @@ from dragoman_testkit import netns, objects
 from dragoman_testkit._dhcp_server import Offer, serving
 from dragoman_testkit.waiting import eventually
 from tests.e2e.trial import holds
-from tests.iproute import ip, wait_until_local
 from tests.objects.addresses import address_pool
+from tests.support.iproute import ip, wait_until_local
 
 pytestmark = pytest.mark.kernel
 

@@ -17,7 +17,7 @@ from tests.e2e.netfilter import nft, source_seen
 from tests.e2e.setups.multus import apply_converted, definition, pod
 from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 NODE = "192.0.2.100"
 ACCESS = {"linkPlugins": {"nodeAccess": {"enabled": True}}}

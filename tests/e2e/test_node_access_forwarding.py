@@ -16,7 +16,7 @@ from dragoman_testkit.waiting import eventually
 from tests.e2e.netfilter import nft, source_seen
 from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 pytestmark = [pytest.mark.nftables, pytest.mark.variation]
 

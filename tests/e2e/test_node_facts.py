@@ -9,7 +9,7 @@ from dragoman_testkit import netns, objects
 from dragoman_testkit.waiting import eventually
 from tests.e2e.setups.node_object import change_node
 from tests.e2e.trial import UPLINK
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 pytestmark = pytest.mark.variation
 

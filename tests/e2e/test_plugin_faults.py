@@ -21,10 +21,10 @@ import pytest
 import dragoman_hookspecs as api
 from dragoman_hookspecs.hooks import HOOKS
 from dragoman_testkit import objects
-from tests import forks
 from tests.e2e import thirdparty
 from tests.e2e.plugin_faults import rows
 from tests.e2e.plugin_faults.rows import Pods, Row
+from tests.support import forks
 
 TIMEOUT = 120
 """Seconds for each step. The longest timeout of a hook is half of that."""

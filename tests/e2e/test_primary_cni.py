@@ -11,7 +11,7 @@ from tests.e2e.netfilter import nft, source_seen
 from tests.e2e.setups.primary_cni import POD_NETWORK, SHAPES
 from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 pytestmark = pytest.mark.variation
 

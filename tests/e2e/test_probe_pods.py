@@ -11,7 +11,7 @@ from dragoman_connectivity._probes import AgentReport
 from dragoman_kit import netns
 from dragoman_testkit import objects
 from tests.e2e.trial import UPLINK
-from tests.ebpf import vlan_filter
+from tests.support.ebpf import vlan_filter
 
 PROBE = Objects(run="test", network=Network(name="uplink", device_class="uplink"), image=Image(name="any"), seconds=60)
 

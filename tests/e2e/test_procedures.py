@@ -9,7 +9,7 @@ import yaml
 from dragoman_testkit import objects
 from dragoman_testkit.waiting import eventually
 from tests.e2e.setups.configs import controller
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 pytestmark = [pytest.mark.kernel, pytest.mark.variation, pytest.mark.asyncio(loop_scope="session")]
 PAGE = Path(__file__).parents[2] / "docs/operate/troubleshooting.md"

@@ -10,7 +10,7 @@ from dragoman.control.messages import RemoteError
 from dragoman_testkit import objects
 from dragoman_testkit.waiting import eventually
 from tests.e2e.trial import MakeTrial, Trial, names
-from tests.forks import Output
+from tests.support.forks import Output
 
 POOLS = [{"name": "all", "filter": {"deviceManagers": ["dummy"]}}]
 

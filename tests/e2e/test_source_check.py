@@ -21,9 +21,9 @@ from dragoman_testkit.waiting import eventually
 from tests.e2e.setups.source_check import CLASSES, OWN4, OWN6, ROUTER, STATIC, Wire, create, link_of, misjudged
 from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
-from tests.iproute import ip
 from tests.policy import frames, packets
 from tests.policy.frames import arrivals, xdp_socket
+from tests.support.iproute import ip
 
 pytestmark = pytest.mark.nftables
 

@@ -14,7 +14,7 @@ from dragoman_testkit.waiting import eventually
 from tests.e2e import thirdparty
 from tests.e2e.upgrading import NewAgent, handovers, readiness
 from tests.e2e.workplace import workplace
-from tests.forks import ForkedAgent
+from tests.support.forks import ForkedAgent
 
 
 async def serving(make):

@@ -24,10 +24,10 @@ from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folde
 from dragoman_testkit.sandbox.pods import Pauses
 from dragoman_testkit.sandbox.runtime import NriOptions
 from dragoman_testkit.waiting import eventually
-from tests import forks
 from tests.e2e import thirdparty
 from tests.e2e.thirdparty import Script
-from tests.forks import ForkedAgent, Output
+from tests.support import forks
+from tests.support.forks import ForkedAgent, Output
 
 UPLINK = "uplink0"
 _LOOK = 0.02

@@ -21,8 +21,8 @@ from tests.e2e.trial import LIMITS, UPLINK, Trial
 from tests.e2e.workplace import private_host
 from tests.faults.processes import Daemon
 from tests.faults.signals import CONTROLLER_PORT
-from tests.iproute import ip
 from tests.policy.sites import KINDS as POLICY_KINDS
+from tests.support.iproute import ip
 
 API_BACKEND = "198.51.100.10"
 """What the cluster lists as the API server's endpoint. The agent only looks up the route to it."""

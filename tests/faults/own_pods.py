@@ -13,7 +13,7 @@ from dragoman_testkit import netns
 from tests.faults.node import Node
 from tests.faults.processes import Daemon
 from tests.faults.signals import CONTROLLER_PORT, http_get
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 _PERIOD = 1.0
 """Seconds in which the kubelet notices an exit."""

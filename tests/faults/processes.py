@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from dragoman_testkit.sandbox.runtime import enter_network
-from tests.forks import ForkedAgent
+from tests.support.forks import ForkedAgent
 
 _NETNS, _MOUNTS = "FAULTS_NETNS", "FAULTS_MOUNTS"
 

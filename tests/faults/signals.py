@@ -9,7 +9,7 @@ from prometheus_client.parser import text_string_to_metric_families
 
 from dragoman_hookspecs import JsonObject
 from tests.e2e.trial import Trial
-from tests.forks import Output
+from tests.support.forks import Output
 
 AGENT_PORT, CONTROLLER_PORT = 9473, 8080
 _PROBLEMS_FOUND = 3

@@ -20,7 +20,7 @@ from tests.faults import card, signals
 from tests.faults.node import API_BACKEND, add_nics, running_node
 from tests.faults.rows.configuration import applied
 from tests.faults.rows.policy import policy
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 pytestmark = pytest.mark.kernel
 

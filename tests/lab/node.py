@@ -27,11 +27,11 @@ from dragoman_testkit.sandbox.node import SandboxNode
 from dragoman_testkit.sandbox.pods import Pauses
 from dragoman_testkit.sandbox.runtime import NriOptions
 from dragoman_testkit.waiting import Condition
-from tests import forks
 from tests.e2e.trial import Trial
-from tests.forks import Output
 from tests.lab import hardware
 from tests.policy.sites import KINDS as POLICY_KINDS
+from tests.support import forks
+from tests.support.forks import Output
 
 TIMEOUT = 120.0
 """Seconds that a test waits for any one state."""

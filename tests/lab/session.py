@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from tests import forks, forkserver
 from tests.lab import hardware
+from tests.support import forks, forkserver
 
 
 def run():

@@ -4,9 +4,9 @@ import pytest
 
 from dragoman_connectivity._kernel import cilium_links
 from dragoman_testkit import netns
-from tests.ebpf import vlan_filter
 from tests.lab.features import TCX, needs
 from tests.lab.hardware import sh
+from tests.support.ebpf import vlan_filter
 
 pytestmark = [pytest.mark.extended, pytest.mark.usefixtures("nics")]
 

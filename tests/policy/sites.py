@@ -17,11 +17,11 @@ from dragoman_testkit.sandbox.agent_process import spawn
 from dragoman_testkit.sandbox.apiserver import ApiServer, StatusError
 from dragoman_testkit.sandbox.apiserver.resources import Resource
 from dragoman_testkit.waiting import eventually
-from tests import forks
 from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
 from tests.policy import packets
 from tests.policy.reference import POLICY_FOR, Cluster, Flow, Pod
+from tests.support import forks
 
 KINDS = [Resource(**{key: value for key, value in each.items() if key != "short_names"}) for each in _sandbox.KINDS]
 POLICIES = "multi-networkpolicies"

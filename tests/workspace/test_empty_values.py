@@ -32,7 +32,7 @@ from dragoman_policy._plugin import source_check
 from dragoman_policy._policy import Direction, read_policy
 from dragoman_testkit import objects
 from dragoman_testkit.objects import DRIVER
-from tests.empty_values import is_refused, wider
+from tests.support.empty_values import is_refused, wider
 
 pytestmark = pytest.mark.variation
 

@@ -11,7 +11,7 @@ import yaml
 
 from tests.cluster.harness.programs import helm
 from tests.cluster.harness.tools import Failed
-from tests.empty_values import is_refused, wider
+from tests.support.empty_values import is_refused, wider
 
 POLICIES = ("parameters", "known-keys", "driver-name", "pools-in-use", "vf-count")
 

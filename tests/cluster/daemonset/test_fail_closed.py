@@ -9,7 +9,6 @@ from typing import Any
 import pytest
 
 from dragoman_hookspecs import DragomanError
-from tests import extended
 from tests.cluster.harness import objects
 from tests.cluster.harness.case import Case
 from tests.cluster.harness.driver.agent import Agent
@@ -19,6 +18,7 @@ from tests.cluster.harness.scenarios.witness import HEALED_WITHIN, restarts
 from tests.cluster.harness.wire.relay import Relay
 from tests.e2e import thirdparty
 from tests.e2e.thirdparty import Script
+from tests.support import extended
 
 
 @pytest.fixture

@@ -6,13 +6,13 @@ from collections.abc import Iterator, Sequence
 
 import pytest
 
-from tests import extended
 from tests.cluster.daemonset.release import slices
 from tests.cluster.harness import objects
 from tests.cluster.harness.case import Case
 from tests.cluster.harness.nodes.container_runtime import IS_CRIO, RUNTIME
 from tests.cluster.harness.scenarios import witness
 from tests.cluster.harness.scenarios.witness import restarts
+from tests.support import extended
 
 
 @pytest.fixture

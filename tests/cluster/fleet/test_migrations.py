@@ -11,7 +11,7 @@ from tests.chaos import processes
 from tests.cluster.fleet import bridges
 from tests.cluster.harness.projects import multus
 from tests.cluster.harness.projects.multus import annotated, definition
-from tests.kubevirt import LAUNCHER_LABELS, Namespace, interface_of, take_link
+from tests.support.kubevirt import LAUNCHER_LABELS, Namespace, interface_of, take_link
 
 pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended, pytest.mark.timeout(1800)]
 

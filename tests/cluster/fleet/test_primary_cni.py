@@ -17,7 +17,7 @@ from tests.cluster.harness.scenarios import flows
 from tests.cluster.harness.scenarios.flows import CLOSED, FOR_CLASS, OPEN
 from tests.e2e.netfilter import source_seen
 from tests.e2e.setups.primary_cni import SHAPES, node_end, show
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 pytestmark = [pytest.mark.skipif(not CNI, reason="no folder with Flannel's or Calico's programs is given")]
 FLANNEL_ONLY = pytest.mark.skipif(CNI != "flannel", reason="needs Flannel")

@@ -11,7 +11,7 @@ from dragoman_testkit.waiting import eventually
 from tests.e2e.histories import observed, openings
 from tests.e2e.histories.network import Network
 from tests.e2e.setups import multus
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 PATIENCE = 300
 """Seconds for one pod to start or end, while those of all other histories do too."""

@@ -7,7 +7,7 @@ from dragoman_hookspecs import Parameters, Route
 from dragoman_testkit import netns as namespaces
 from dragoman_testkit.bench import Bench, allocate
 from tests.e2e.netfilter import filter_bridges, nft, source_seen
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 GATEWAY, CLIENT, SERVER = ((f"198.51.100.{n}", f"2001:db8:1::{n}") for n in (1, 2, 3))
 NODE, OUTSIDE = ((f"192.0.2.{n}", f"2001:db8::{n}") for n in (10, 20))

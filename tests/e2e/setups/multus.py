@@ -7,7 +7,7 @@ from dragoman_kit.commands.manifests import Manifest
 from dragoman_multus._migration.convert import Options, convert
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox.command import _extensions
-from tests import forks
+from tests.support import forks
 
 SELECTOR, RESOURCE = "k8s.v1.cni.cncf.io/nodeSelector", "k8s.v1.cni.cncf.io/resourceName"
 KEY = "k8s.v1.cni.cncf.io/network-status"

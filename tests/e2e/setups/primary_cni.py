@@ -9,7 +9,7 @@ import json
 from pathlib import Path
 
 from dragoman_kit import netns
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 POD_NETWORK = "10.244.0.0/16"
 CALICO_GATEWAY = "169.254.1.1"

@@ -6,9 +6,9 @@ import struct
 
 from dragoman_testkit import objects
 from tests.e2e.trial import UPLINK
-from tests.iproute import ip
 from tests.policy import frames, packets
 from tests.policy.frames import arrivals, passing
+from tests.support.iproute import ip
 
 OWN4, OWN6, ROUTER = "192.0.2.5", "2001:db8::5", "192.0.2.1"
 STATIC = {"podIfName": "net1", "addresses": [f"{OWN4}/24", f"{OWN6}/64"]}

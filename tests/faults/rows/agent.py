@@ -7,11 +7,11 @@ from contextlib import closing
 
 from dragoman.status.ledger_monitor import FIRST_HOLD
 from dragoman_testkit.objects import DRIVER
-from tests.disks import fill, small_disk
 from tests.faults import containerd
 from tests.faults.fault import cleared, fault
 from tests.faults.own_pods import pod_network, run_in_pod
 from tests.faults.stand_ins import AGENT_DEAD, AGENT_EXITS, CANNOT_REPORT, NO_ACTIVE_AGENT, NODE_DEAD
+from tests.support.disks import fill, small_disk
 
 UNREADY = ["dragoman_ready"]
 

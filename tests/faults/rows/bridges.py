@@ -7,7 +7,7 @@ import pytest
 from dragoman_testkit import objects
 from tests.e2e.netfilter import SYSCTLS, filter_bridges, nft, source_seen
 from tests.faults.fault import fault
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 
 def add_bridge():

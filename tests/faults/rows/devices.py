@@ -9,7 +9,7 @@ from tests.e2e import thirdparty
 from tests.faults import card
 from tests.faults.fault import fault
 from tests.faults.node import API_BACKEND, add_nics
-from tests.iproute import ip
+from tests.support.iproute import ip
 
 UNHEALTHY = ['health="Unhealthy"']
 

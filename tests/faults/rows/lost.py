@@ -14,8 +14,8 @@ from tests.faults import card
 from tests.faults.fault import fault
 from tests.faults.node import add_nics
 from tests.faults.stand_ins import ALREADY_REPAIRED
-from tests.iproute import ip
 from tests.lab.bond import bonded
+from tests.support.iproute import ip
 
 _LINK_PLUGIN = """
 from dragoman_hookspecs import LinkPlugin, hookimpl

@@ -16,8 +16,8 @@ from tests.faults import card
 from tests.faults.fault import fault
 from tests.faults.node import add_nics
 from tests.faults.stand_ins import NO_CLAIM_YET
-from tests.iproute import ip
 from tests.objects.addresses import address_pool
+from tests.support.iproute import ip
 
 WAITING = ["dragoman_pods_waiting"]
 not_prepared = partial(fault, "PrepareFailed", also=WAITING)

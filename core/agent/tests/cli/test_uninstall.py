@@ -11,7 +11,7 @@ from click.testing import CliRunner
 
 from dragoman.cli.main import main
 from dragoman.reload.node_config import last_applied
-from tests import forks
+from tests.support import forks
 
 SPEC = {"selector": {"matchLabels": {"a": "b"}}, "template": {"spec": {"containers": [{"name": "agent"}]}}}
 CLEANED = {"initContainerStatuses": [{"name": "uninstall", "state": {"terminated": {"exitCode": 0}}}]}

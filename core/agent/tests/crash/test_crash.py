@@ -14,7 +14,7 @@ from typing import Any
 
 import pytest
 
-from tests import extended
+from tests.support import extended
 
 pytestmark = [pytest.mark.kernel, pytest.mark.timeout(1800), pytest.mark.variation]
 

@@ -8,7 +8,7 @@ from dragoman.kube.client.access import Access
 from dragoman.kube.client.errors import ServerUnavailable
 from dragoman.kube.client.rest import KubeClient
 from dragoman_hookspecs import DragomanError
-from tests.client_table import PATHS, ROWS, Row, serving, write_certificates
+from tests.support.client_table import PATHS, ROWS, Row, serving, write_certificates
 
 
 @pytest.fixture(scope="module")

@@ -13,9 +13,9 @@ from dragoman.ledger.ledger import Ledger, LedgerError
 from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman.model.problems import BlockingProblem
 from dragoman.status.ledger_monitor import LedgerMonitor
-from tests.disks import fill, small_disk, use_up_inodes
 from tests.e2e.workplace import private_host
 from tests.fakes.clock import VirtualClock
+from tests.support.disks import fill, small_disk, use_up_inodes
 
 
 @pytest.fixture

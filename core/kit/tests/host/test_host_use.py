@@ -16,7 +16,7 @@ from dragoman_kit.host import (
     set_node_endpoints,
 )
 from dragoman_testkit import netns as namespaces
-from tests.iproute import ip, wait_until_local
+from tests.support.iproute import ip, wait_until_local
 
 pytestmark = pytest.mark.kernel
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from dragoman_hookspecs import Link, Parameters, Route
 from dragoman_kit.pod import move_back, move_in, snapshot
-from tests.iproute import wait_until_local
+from tests.support.iproute import wait_until_local
 
 GATEWAYS = ("192.0.2.1", "2001:db8::1")
 DEFAULTS = tuple(Route(destination="default", gateway=gateway) for gateway in GATEWAYS)

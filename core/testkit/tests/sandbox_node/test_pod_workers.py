@@ -14,7 +14,7 @@ from dragoman_testkit.sandbox.command._view import render
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
 from dragoman_testkit.sandbox.pods import Pauses
 from tests.e2e import thirdparty
-from tests.forks import ForkedAgent
+from tests.support.forks import ForkedAgent
 
 pytestmark = [pytest.mark.kernel, pytest.mark.variation]
 

@@ -8,12 +8,12 @@ import shutil
 from functools import partial
 from pathlib import Path
 
-from tests.certificates import AUTHORITY, issue
 from tests.cluster.harness.api import Api, ApiError, Wire
 from tests.cluster.harness.machines.machine import Machine
 from tests.cluster.harness.machines.part import Part
 from tests.cluster.harness.nodes import files, parts
 from tests.cluster.harness.tools import Failed
+from tests.support.certificates import AUTHORITY, issue
 
 HAPROXY, FIRST, SECOND = "haproxy", "kube-apiserver", "kube-apiserver-2"
 SERVERS = {FIRST: "127.0.0.2", SECOND: "127.0.0.3"}

@@ -21,7 +21,7 @@ from pathlib import Path
 
 from dragoman_testkit.sandbox import agent_process
 from dragoman_testkit.sandbox.node import SandboxNode
-from tests import forkserver
+from tests.support import forkserver
 
 _OWN_NETWORK = Path("/proc/thread-self/ns/net")
 
@@ -94,7 +94,7 @@ class ForkServer:
     def _start(self) -> None:
         self._requests, theirs = socket.socketpair()
         with theirs:
-            command, root = [sys.executable, "-m", forkserver.__name__], Path(__file__).parents[1]
+            command, root = [sys.executable, "-m", forkserver.__name__], Path(__file__).parents[2]
             process = subprocess.Popen(command, stdin=theirs, cwd=root, start_new_session=True)
         atexit.register(process.wait)
         atexit.register(self._requests.close)

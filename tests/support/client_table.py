@@ -7,7 +7,7 @@ import threading
 from dataclasses import dataclass
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
-from tests.certificates import AUTHORITY, issue
+from tests.support.certificates import AUTHORITY, issue
 
 PATHS = {"GET": "/version", "POST": "/api/v1/namespaces"}
 CLOSE = "close the connection"
