@@ -18,7 +18,7 @@ if ip := shutil.which("ip"):
 os.environ["XDG_STATE_HOME"] = os.devnull
 
 # These helpers assert for the tests that call them, so their failures should show the values too.
-pytest.register_assert_rewrite("tests.e2e.setups", "tests.e2e.trial", "tests.cluster.fleet.upgrading")
+pytest.register_assert_rewrite("tests.e2e.setups", "tests.e2e.harness", "tests.cluster.fleet.upgrading")
 
 
 def pytest_collection_finish() -> None:

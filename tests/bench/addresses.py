@@ -32,7 +32,7 @@ from dragoman_testkit.sandbox.agent_process import spawn
 from tests.bench.process import cpu_seconds
 from tests.cluster.harness.nodes import parts
 from tests.cluster.harness.nodes.node import fresh
-from tests.e2e.trial import UPLINK
+from tests.e2e.harness import UPLINK
 from tests.e2e.workplace import workplace
 from tests.objects.addresses import NODES, address_pool, node_object
 
@@ -101,28 +101,28 @@ def bench_blocks(count):
             return asyncio.run(on_api_server(parts.write_unconfined_kubeconfig(node.disk), count))
 
 
-async def cpu_per_claim(trial, parameters):
-    before, names = cpu_seconds(trial.agent.pid), [f"pod-{number}" for number in range(PODS)]
+async def cpu_per_claim(harness, parameters):
+    before, names = cpu_seconds(harness.agent.pid), [f"pod-{number}" for number in range(PODS)]
     for name in names:
-        trial.start_pod(name, {"podIfName": "net1", **parameters}, objects.request())
-    await trial.running(*names)
-    await trial.settled()
-    await trial.clean()
-    return (cpu_seconds(trial.agent.pid) - before) / PODS
+        harness.start_pod(name, {"podIfName": "net1", **parameters}, objects.request())
+    await harness.running(*names)
+    await harness.settled()
+    await harness.clean()
+    return (cpu_seconds(harness.agent.pid) - before) / PODS
 
 
 async def bench_cpu(rounds):
     async with workplace() as make:
-        trial = await make(logging={"level": "info"})
-        trial.agent.forked = False
-        trial.configure(
+        harness = await make(logging={"level": "info"})
+        harness.agent.forked = False
+        harness.configure(
             deviceManagerConfigs={"macvlan": {"ifaces": [{"parentIfName": UPLINK, "count": PODS, "shared": True}]}}
         )
-        trial.apply(address_pool("bench", "192.0.2.0/24"))
-        await trial.start()
+        harness.apply(address_pool("bench", "192.0.2.0/24"))
+        await harness.start()
         kinds = ({"addresses": ["198.51.100.2/24"]}, {"addressFrom": {"pool": "bench"}})
-        await cpu_per_claim(trial, kinds[0])  # the first claims pay for imports
-        pairs = [[await cpu_per_claim(trial, kind) for kind in kinds] for _ in range(rounds)]
+        await cpu_per_claim(harness, kinds[0])  # the first claims pay for imports
+        pairs = [[await cpu_per_claim(harness, kind) for kind in kinds] for _ in range(rounds)]
     static, pooled = (statistics.fmean(column) for column in zip(*pairs, strict=True))
     report(f"agent CPU per claim: static {static * 1e3:.1f} ms, pooled {pooled * 1e3:.1f} ms")
     report(f"ratio {pooled / static:.2f} (target {CPU_TARGET}); first round, taking blocks: {pairs[0][1] / static:.2f}")
@@ -143,28 +143,30 @@ def large_pools(count):
 async def cost_of_pools(count):
     """Return the CPU seconds from the creation of the pools until all are counted and a pod of the last one runs."""
     async with workplace() as make:
-        trial = await make(logging={"level": "info"})
-        trial.agent.forked = False
+        harness = await make(logging={"level": "info"})
+        harness.agent.forked = False
         arguments = ["controller", "--listen", "off", "--no-leader-elect"]
-        controller = await spawn(sys.executable, trial.node.settings_file, arguments, trial.node.folder / "log", {})
+        controller = await spawn(sys.executable, harness.node.settings_file, arguments, harness.node.folder / "log", {})
 
         async def serve(*pools):
-            trial.apply(*pools)
+            harness.apply(*pools)
             names = [each["metadata"]["name"] for each in pools]
-            await trial.until(lambda: "status" in trial.api.get("addresspools", names[-1]), "it is counted", 600)
-            await trial.until(lambda: all("status" in each for each in trial.api.list("addresspools")), "all are", 600)
-            trial.start_pod(names[-1], {"addressFrom": {"pool": names[-1]}})
-            await trial.running(names[-1])
-            return cpu_seconds(trial.agent.pid), cpu_seconds(controller.pid)
+            await harness.until(lambda: "status" in harness.api.get("addresspools", names[-1]), "it is counted", 600)
+            await harness.until(
+                lambda: all("status" in each for each in harness.api.list("addresspools")), "all are", 600
+            )
+            harness.start_pod(names[-1], {"addressFrom": {"pool": names[-1]}})
+            await harness.running(names[-1])
+            return cpu_seconds(harness.agent.pid), cpu_seconds(controller.pid)
 
         try:
-            await trial.start()
+            await harness.start()
             before = await serve(address_pool("first", "192.0.2.0/24"))  # pays for imports
             after = await serve(*large_pools(count))
         finally:
             controller.kill()
             await controller.wait()
-        (file := trial.node.folder / "pools.json").write_text(json.dumps(large_pools(count)))
+        (file := harness.node.folder / "pools.json").write_text(json.dumps(large_pools(count)))
         return after[0] - before[0], after[1] - before[1], cost_of_check(file)
 
 

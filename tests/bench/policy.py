@@ -55,16 +55,16 @@ async def wait_for_members(api, count):
 @pytest.mark.parametrize("policies", [100, 1000])
 async def test_scale(policies):
     async with make_site() as site:
-        site.trial.agent.forked = False
+        site.harness.agent.forked = False
         api, pods, figures = site.api, policies * 10, []
         populate(site, policies)
         await site.start_controller()
         await wait_for_members(api, members := pods + pods // 10 + 10)
         pids = {"controller": site.controller_pid}
-        await site.trial.start()
+        await site.harness.start()
         await site.start(*(pod(f"own-{host}", host) for host in range(2, 7)))
         await asyncio.sleep(2)
-        pids["agent"] = site.trial.agent.pid
+        pids["agent"] = site.harness.agent.pid
         started, before = {name: cpu_seconds(pid) for name, pid in pids.items()}, versions(api)
 
         for number in range(NEW_PEERS):

@@ -21,23 +21,23 @@ async def test_scale(policies, distinct):
         return packets.probe(site.namespaces, [flow], {flow})[flow] == packets.OPEN
 
     def record(name):
-        used.append(cpu_seconds(site.trial.agent.pid, children=True))
+        used.append(cpu_seconds(site.harness.agent.pid, children=True))
         figures.append(Figure(key=name, name=f"CPU for {name}", value=used[-1] - used[-2], unit="s"))
 
     async with make_site() as site:
-        site.trial.agent.forked = False
+        site.harness.agent.forked = False
         for each in blocks.zones(policies, distinct=distinct):
             site.put(each)
-        await site.trial.start()
-        used, figures = [cpu_seconds(site.trial.agent.pid, children=True)], []
+        await site.harness.start()
+        used, figures = [cpu_seconds(site.harness.agent.pid, children=True)], []
         for host, name in ((10, "first"), (11, "second")):
             site.create(pod(name, host))
-            await eventually(lambda n=name: site.trial.phase(n) == "Running", "the pod runs", 300)
+            await eventually(lambda n=name: site.harness.phase(n) == "Running", "the pod runs", 300)
             record(f"the {name} pod")
             assert (is_open(host, 22), is_open(host, 80)) == (True, False)
         site.put(policy("web", {"podSelector": {}, "ingress": [{"ports": [{"port": 80}]}]}))
         await eventually(lambda: is_open(10, 80) and is_open(11, 80), "a further policy applies", 300)
         record("one more policy")
-        figures.append(Figure(key="rss", name="RSS", value=memory(site.trial.agent.pid).rss, unit="MB"))
+        figures.append(Figure(key="rss", name="RSS", value=memory(site.harness.agent.pid).rss, unit="MB"))
         sys.stdout.write(f"\n{policies} policies\n")
         write_table(sys.stdout, figures)

@@ -81,9 +81,9 @@ async def measure(site):
 async def main():
     samples = {}
     async with make_site() as site:
-        site.trial.agent.forked = False
+        site.harness.agent.forked = False
         await site.start_controller()
-        await site.trial.start()
+        await site.harness.start()
         async for name, value in measure(site):
             samples.setdefault(name, []).append(value)
     for name, each in samples.items():

@@ -19,7 +19,7 @@ from dragoman_testkit.objects import DRIVER
 from tests.cni import intended, observe
 from tests.cni.observe import Facts, sh
 from tests.cni.reference import Plugins
-from tests.e2e.trial import Trial
+from tests.e2e.harness import Harness
 
 _LAN_MAC, _NIC_MAC = "02:00:00:00:aa:01", "02:00:00:00:aa:02"
 _LEASE = Offer(routes=(("10.20.0.0/16", "192.0.2.1"), ("0.0.0.0/0", "192.0.2.1")), seconds=3600)
@@ -59,13 +59,13 @@ def cabled() -> Iterator[None]:
         yield
 
 
-async def compare(trial: Trial, programs: Path, folder: Path, case: Case) -> None:
+async def compare(harness: Harness, programs: Path, folder: Path, case: Case) -> None:
     """Assert that the two pods differ in exactly the intended ways."""
     entries = [{"name": case.name, "interface": f"net{n}"} | each for n, each in enumerate(case.entries, 1)]
     config = {"cniVersion": "1.0.0", "name": case.name} | case.config
     macs = json.dumps([_LAN_MAC, _NIC_MAC, config, entries])
 
-    async with _running(trial, _translated(trial, config, entries)) as pod:
+    async with _running(harness, _translated(harness, config, entries)) as pod:
         ours = await asyncio.to_thread(observe.observe, pod, macs)
         pooled = [await asyncio.to_thread(observe.addresses, pod, each["interface"]) for each in entries]
 
@@ -78,7 +78,7 @@ async def compare(trial: Trial, programs: Path, folder: Path, case: Case) -> Non
                 stack.enter_context(plugins.attached(config, entry, pod, addresses))
             return observe.observe(pod, macs)
 
-    async with _running(trial, objects.pod(f"{case.name}-cni")) as pod:
+    async with _running(harness, objects.pod(f"{case.name}-cni")) as pod:
         theirs = await asyncio.to_thread(with_plugins, pod)
     assert any(key.startswith("link net1") for key in theirs)
     mismatches = intended.mismatches(theirs, ours, case.differs)
@@ -86,30 +86,30 @@ async def compare(trial: Trial, programs: Path, folder: Path, case: Case) -> Non
 
 
 @contextlib.asynccontextmanager
-async def _running(trial: Trial, pod: JsonObject) -> AsyncIterator[Path]:
+async def _running(harness: Harness, pod: JsonObject) -> AsyncIterator[Path]:
     """Run a pod, and yield its network namespace."""
     name = pod["metadata"]["name"]
-    trial.apply(pod)
+    harness.apply(pod)
     try:
-        await trial.running(name)
-        yield trial.node.pods.netns(name)
+        await harness.running(name)
+        yield harness.node.pods.netns(name)
     finally:
-        trial.delete_pod(name)
-        await trial.ended(name)
+        harness.delete_pod(name)
+        await harness.ended(name)
 
 
-def _translated(trial: Trial, config: JsonObject, entries: Sequence[JsonObject]) -> JsonObject:
+def _translated(harness: Harness, config: JsonObject, entries: Sequence[JsonObject]) -> JsonObject:
     """Apply the translation of a network, and return a pod that uses it."""
     name = entries[0]["name"]
     network = translate.translate({"metadata": {"name": name}, "spec": {"config": json.dumps(config)}})
     attachments = annotation.parse_annotation(json.dumps(entries), "default")
     claim = claims.claim_spec(attachments, {network.name: network}, DRIVER)
     # The controller would append the fragment to the node's settings.
-    settings = trial.settings() | generated.fragment(network)["spec"]["spec"]
-    trial.write_settings(yaml.safe_dump(settings))
-    trial.agent.send(signal.SIGHUP)
-    trial.apply(*filter(None, [generated.pool(network), generated.device_class(network, DRIVER)]))
-    trial.apply(objects.template(name, claim.spec))
+    settings = harness.settings() | generated.fragment(network)["spec"]["spec"]
+    harness.write_settings(yaml.safe_dump(settings))
+    harness.agent.send(signal.SIGHUP)
+    harness.apply(*filter(None, [generated.pool(network), generated.device_class(network, DRIVER)]))
+    harness.apply(objects.template(name, claim.spec))
     return objects.pod(name, templates={"nic": name})
 
 

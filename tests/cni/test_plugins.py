@@ -17,12 +17,12 @@ PAGE = Path(__file__).parents[2] / "plugins" / "multus" / "README.md"
 async def test_a_translated_network_differs_only_as_intended(subtests, tmp_path_factory):
     programs = runtime.installed() / "cni"
     async with workplace() as make:
-        trial = await make(logging={"level": "info"})
+        harness = await make(logging={"level": "info"})
         with bench.cabled():
-            await trial.start()
+            await harness.start()
             for case in ON_ANY_KERNEL:
                 with subtests.test(case.name):
-                    await bench.compare(trial, programs, tmp_path_factory.mktemp("cni"), case)
+                    await bench.compare(harness, programs, tmp_path_factory.mktemp("cni"), case)
 
 
 def test_each_intended_difference_has_a_case_and_a_row_on_the_page():

@@ -9,8 +9,8 @@ from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.waiting import eventually
 from tests.compat.commits import V0_1_7, V0_1_8
 from tests.compat.releases import create_environment, each_release
+from tests.e2e.harness import UPLINK
 from tests.e2e.setups.containers import unlisted_containers
-from tests.e2e.trial import UPLINK
 from tests.policy import packets
 from tests.policy.sites import app, make_site, pod, policy
 from tests.support.iproute import ip
@@ -31,7 +31,7 @@ SWITCHES = ("ipv4/conf/net1", "ipv6/conf/all")
 
 def start_pod(site, kind, moment):
     """Create a pod whose class is no Multus definition's, which would always keep its forwarding."""
-    name, trial = f"{kind}-{moment}", site.trial
+    name, harness = f"{kind}-{moment}", site.harness
     parameters = {"podIfName": "net1", **({"linkPlugins": {"sourceCheck": {}}} if kind == "raw" else {})}
     if kind == "vpn":
         network = "default/lan" if PARENTS[moment] == UPLINK else "infra/wan"
@@ -40,30 +40,30 @@ def start_pod(site, kind, moment):
         )
         return
     selector = f'device.attributes["{objects.DRIVER}"].parentIfName == "{PARENTS[moment]}"'
-    trial.apply(objects.device_class(name, selector))
-    trial.start_pod(name, parameters, objects.request("net", name))
+    harness.apply(objects.device_class(name, selector))
+    harness.start_pod(name, parameters, objects.request("net", name))
 
 
-def forwarding(trial, name):
+def forwarding(harness, name):
     paths = (f"/proc/sys/net/{switch}/forwarding" for switch in SWITCHES)
-    return packets.run(trial.node.pods.netns(name), "cat", *paths).split()
+    return packets.run(harness.node.pods.netns(name), "cat", *paths).split()
 
 
-def lose(trial, moment, kinds=KINDS):
+def lose(harness, moment, kinds=KINDS):
     for kind in kinds:
-        packets.run(trial.node.pods.netns(f"{kind}-{moment}"), "ip", "link", "delete", "net1")
+        packets.run(harness.node.pods.netns(f"{kind}-{moment}"), "ip", "link", "delete", "net1")
 
 
-async def switch_to(trial, python, meanwhile=lambda: None):
-    await trial.agent.terminate()
+async def switch_to(harness, python, meanwhile=lambda: None):
+    await harness.agent.terminate()
     meanwhile()
-    trial.agent.python = python
-    await trial.start()
+    harness.agent.python = python
+    await harness.start()
 
 
-async def have_links(trial, *names):
+async def have_links(harness, *names):
     await eventually(
-        lambda: all("net1" in trial.pod_links(name) and trial.guards_of(name) for name in names),
+        lambda: all("net1" in harness.pod_links(name) and harness.guards_of(name) for name in names),
         f"{names} have their links",
     )
 
@@ -72,11 +72,11 @@ def inherit_forwarding(netns, _):
     packets.run(netns, "sh", "-c", "cd /proc/sys/net; echo 1 > ipv4/ip_forward; echo 1 > ipv6/conf/all/forwarding")
 
 
-async def remove_parent(trial, links_left):
+async def remove_parent(harness, links_left):
     ip(f"link delete {UPLINK}")
 
     async def are_detached():
-        return len([each for each in await trial.agent.ask("allocations") if each["attachment"]]) == links_left
+        return len([each for each in await harness.agent.ask("allocations") if each["attachment"]]) == links_left
 
     await eventually(are_detached, "the agent has detached the links of the missing parent")
 
@@ -85,56 +85,56 @@ async def remove_parent(trial, links_left):
 async def test_pods_of_0_1_7_get_their_links_back_although_new_ones_are_refused(through_0_1_8, tmp_path):
     names = [f"{kind}-{moment}" for kind in KINDS for moment in MOMENTS]
     async with make_site(enabled=False) as site:  # as the chart of that release had it
-        trial = site.trial
-        trial.agent.python = create_environment(V0_1_7, tmp_path / "0.1.7")
-        trial.node.runtime.chained_plugin = inherit_forwarding
+        harness = site.harness
+        harness.agent.python = create_environment(V0_1_7, tmp_path / "0.1.7")
+        harness.node.runtime.chained_plugin = inherit_forwarding
         site.put(policy("vpn", app("vpn"), networks="lan,infra/wan"))
-        await trial.start()
+        await harness.start()
         for name in names:
             start_pod(site, *name.split("-"))
-        await trial.running(*names)
+        await harness.running(*names)
 
         def enable_policy():
-            trial.configure(pluginConfigs={"policy": {"nft": str(site.program)}})
+            harness.configure(pluginConfigs={"policy": {"nft": str(site.program)}})
 
         if through_0_1_8:
-            await switch_to(trial, create_environment(V0_1_8, tmp_path / "0.1.8"), enable_policy)
-        await remove_parent(trial, links_left=6)
+            await switch_to(harness, create_environment(V0_1_8, tmp_path / "0.1.8"), enable_policy)
+        await remove_parent(harness, links_left=6)
 
         # Only the files of 0.1.8 show that a pod whose containers have exited has had its link.
-        with unlisted_containers(trial, *(["vpn-before", "raw-before"] if through_0_1_8 else [])):
-            await switch_to(trial, sys.executable, lambda: (lose(trial, "between"), enable_policy()))
-            await have_links(trial, *(f"{kind}-between" for kind in KINDS))
-        lose(trial, "after")
+        with unlisted_containers(harness, *(["vpn-before", "raw-before"] if through_0_1_8 else [])):
+            await switch_to(harness, sys.executable, lambda: (lose(harness, "between"), enable_policy()))
+            await have_links(harness, *(f"{kind}-between" for kind in KINDS))
+        lose(harness, "after")
         kernel.create_uplinks([UPLINK])
 
-        await have_links(trial, *names)
-        assert {name: forwarding(trial, name) for name in names} == {name: ["1", "1"] for name in names}
+        await have_links(harness, *names)
+        assert {name: forwarding(harness, name) for name in names} == {name: ["1", "1"] for name in names}
 
 
 @each_release(V0_1_8)
 async def test_links_return_without_forwarding_if_they_had_none_also_after_a_rollback(released_python, release):
     names = [f"router-{moment}" for moment in MOMENTS]
     async with make_site() as site:
-        trial = site.trial
-        trial.agent.python = released_python
-        trial.node.runtime.chained_plugin = inherit_forwarding
-        await trial.start()
+        harness = site.harness
+        harness.agent.python = released_python
+        harness.node.runtime.chained_plugin = inherit_forwarding
+        await harness.start()
         for moment in MOMENTS:
             start_pod(site, "router", moment)
-        await trial.running(*names)
+        await harness.running(*names)
         as_started = {name: ["0", "1"] for name in names}
-        assert {name: forwarding(trial, name) for name in names} == as_started
+        assert {name: forwarding(harness, name) for name in names} == as_started
 
-        await remove_parent(trial, links_left=2)
-        await switch_to(trial, sys.executable, lambda: lose(trial, "between", ["router"]))
-        await have_links(trial, "router-between")
-        lose(trial, "after", ["router"])
+        await remove_parent(harness, links_left=2)
+        await switch_to(harness, sys.executable, lambda: lose(harness, "between", ["router"]))
+        await have_links(harness, "router-between")
+        lose(harness, "after", ["router"])
         kernel.create_uplinks([UPLINK])
-        await have_links(trial, *names)
-        assert {name: forwarding(trial, name) for name in names} == as_started
+        await have_links(harness, *names)
+        assert {name: forwarding(harness, name) for name in names} == as_started
 
-        await remove_parent(trial, links_left=2)
-        await switch_to(trial, released_python, lambda: kernel.create_uplinks([UPLINK]))
-        await have_links(trial, *names)
-        assert "damaged" not in trial.agent.log.read_text()
+        await remove_parent(harness, links_left=2)
+        await switch_to(harness, released_python, lambda: kernel.create_uplinks([UPLINK]))
+        await have_links(harness, *names)
+        assert "damaged" not in harness.agent.log.read_text()

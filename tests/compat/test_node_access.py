@@ -10,8 +10,8 @@ from dragoman_testkit import objects
 from dragoman_testkit.waiting import eventually
 from tests.compat.commits import V0_1_6
 from tests.compat.releases import each_release
+from tests.e2e.harness import UPLINK
 from tests.e2e.netfilter import nft, source_seen
-from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
 from tests.support.iproute import ip
 
@@ -31,27 +31,27 @@ async def test_the_link_gets_its_rules_and_forwards_replies(released_python, rel
         return forwarding.read_text().strip(), "drop" in nft("list ruleset")
 
     async def start(name, python=None):
-        trial.agent = trial.another_agent(name)
-        trial.agent.python = python or trial.agent.python
-        await trial.start()
+        harness.agent = harness.another_agent(name)
+        harness.agent.python = python or harness.agent.python
+        await harness.start()
 
     async with workplace() as make:
-        trial = await make()
-        trial.offer_uplink()
+        harness = await make()
+        harness.offer_uplink()
         ip(f"address add 192.0.2.100/24 dev {UPLINK}")
         nft("table ip cluster { chain out { type nat hook postrouting priority 100; oif != lo masquerade; }; }")
         source_seen(netns.own(), netns.own(), "192.0.2.100")  # From now on, the node tracks connections.
         access = {"linkPlugins": {"nodeAccess": {"enabled": True}}, "addresses": ["192.0.2.5/24"]}
-        trial.apply(objects.device_class("reached", objects.manager_is("macvlan"), access))
+        harness.apply(objects.device_class("reached", objects.manager_is("macvlan"), access))
         await start("before", released_python)
-        trial.start_pod("app", request=objects.request("net", "reached"))
-        await trial.running("app")
-        pod = str(trial.node.pods.netns("app"))
+        harness.start_pod("app", request=objects.request("net", "reached"))
+        await harness.running("app")
+        pod = str(harness.node.pods.netns("app"))
         assert source_seen(netns.own(), pod, "192.0.2.5") == "192.0.2.100"
         assert state() == ("0", False)
 
-        await trial.agent.kill()
+        await harness.agent.kill()
         await start("today")
         await eventually(lambda: state() == ("1", True), "the link forwards replies")
-        assert trial.events("app", "DeviceDrifted") == []
+        assert harness.events("app", "DeviceDrifted") == []
         assert source_seen(netns.own(), pod, "192.0.2.5") == "192.0.2.100"

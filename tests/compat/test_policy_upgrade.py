@@ -12,7 +12,7 @@ import pytest
 from dragoman_testkit.waiting import eventually
 from tests.compat.commits import LAST, V0_1_2, V0_1_3, V0_1_4, V0_1_5, V0_1_6, V0_1_7
 from tests.compat.releases import each_release
-from tests.e2e.trial import holds
+from tests.e2e.harness import holds
 from tests.policy import packets
 from tests.policy.connections import Connection, Sockets, exchange, traffic
 from tests.policy.kernels import install_nft
@@ -132,7 +132,7 @@ class Node:
 
         with contextlib.suppress(AssertionError):
             await eventually(are_closed, "the holes close", 30)
-        assert await self.holes() == set(), "\n".join(self.site.trial.agent.log_tail())
+        assert await self.holes() == set(), "\n".join(self.site.harness.agent.log_tail())
 
     async def check(self):
         """Check that a new revision of a policy takes effect, and that connections are as before."""
@@ -142,12 +142,12 @@ class Node:
         assert {each.connection: arrived for each, arrived in wrong.items()} == {}
 
     async def replace_agent(self, python, *, handover):
-        trial, uid = self.site.trial, str(uuid.uuid4())
-        old, trial.agent = trial.agent, trial.another_agent(uid, podUid=uid)
-        trial.agent.python = python
+        harness, uid = self.site.harness, str(uuid.uuid4())
+        old, harness.agent = harness.agent, harness.another_agent(uid, podUid=uid)
+        harness.agent.python = python
         if not handover:
             await old.kill()
-        await trial.start()
+        await harness.start()
         if handover:
             assert await old.terminate() == 0
 
@@ -158,7 +158,7 @@ class Node:
     def drifts(self):
         """0.1.2 reports it for the two links whose rules it cannot load."""
         names = {each.name for each in self.site.cluster.pods if each.links.get(LAN) not in ("@net", "sctp")}
-        return [text for name in names for text in self.site.trial.events(name, "DeviceDrifted")]
+        return [text for name in names for text in self.site.harness.events(name, "DeviceDrifted")]
 
 
 @contextlib.asynccontextmanager
@@ -167,10 +167,10 @@ async def under_traffic(python):
     allowed = with_db(WEB, OUTSIDE, port=5000)
     forbidden = with_db(STRANGER, port=5000) + with_db(WEB, port=6000) + flows(STRANGER, LATE, 5000, "UDP")
     async with make_site() as site:
-        site.trial.configure(podUid=str(uuid.uuid4()))
-        site.trial.agent.python = python
+        site.harness.configure(podUid=str(uuid.uuid4()))
+        site.harness.agent.python = python
         await site.start_controller(python)
-        await site.trial.start()
+        await site.harness.start()
         with contextlib.ExitStack() as stack:
             await (node := Node(site, stack)).start()
             await site.expect(allowed=allowed, forbidden=forbidden)
@@ -234,9 +234,9 @@ async def test_an_upgrade_on_a_kernel_without_fib_keeps_or_starts_enforcement(re
 
     async with make_site() as site:
         install_nft(site.program, "NFT_FIB_INET")
-        site.trial.configure(podUid=str(uuid.uuid4()))
-        site.trial.agent.python = request.getfixturevalue("released_python")
-        await site.trial.start()
+        site.harness.configure(podUid=str(uuid.uuid4()))
+        site.harness.agent.python = request.getfixturevalue("released_python")
+        await site.harness.start()
         await site.start(pod("db", DB))
         site.put(only_from("db"))
         if release == V0_1_3:

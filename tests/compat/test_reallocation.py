@@ -14,14 +14,14 @@ pytestmark = [pytest.mark.kernel, pytest.mark.variation, pytest.mark.asyncio(loo
 NET1 = {"podIfName": "net1", "mtu": 1400, "addresses": ["192.0.2.10/24"]}
 
 
-async def switch(trial, agent):
-    await trial.agent.terminate()
-    trial.agent = agent
-    await trial.start()
+async def switch(harness, agent):
+    await harness.agent.terminate()
+    harness.agent = agent
+    await harness.start()
 
 
-def released_agent(trial, python):
-    agent = trial.another_agent("old")
+def released_agent(harness, python):
+    agent = harness.another_agent("old")
     agent.python = python
     return agent
 
@@ -29,38 +29,38 @@ def released_agent(trial, python):
 @each_release(LAST)
 async def test_after_a_rollback_a_pod_keeps_its_new_share_until_it_ends(released_python):
     async with workplace() as make:
-        trial = await make()
-        trial.offer_uplink()
-        await trial.start()
-        await start_first_pod(trial, "uplink", NET1)
-        await pass_on(trial, reallocation.new_share)
-        await trial.until(lambda: reported_pod(trial) == "app", "the status is written")
-        links, current = trial.pod_links("app"), trial.agent
+        harness = await make()
+        harness.offer_uplink()
+        await harness.start()
+        await start_first_pod(harness, "uplink", NET1)
+        await pass_on(harness, reallocation.new_share)
+        await harness.until(lambda: reported_pod(harness) == "app", "the status is written")
+        links, current = harness.pod_links("app"), harness.agent
 
-        await switch(trial, released_agent(trial, released_python))
-        [row] = await trial.agent.ask("allocations")
-        assert (row["pods"], row["attachment"], trial.pod_links("app")) == (["app"], "ATTACHED", links)
-        assert list(trial.node.state_dir.glob("ledger.db.corrupt*")) == []
+        await switch(harness, released_agent(harness, released_python))
+        [row] = await harness.agent.ask("allocations")
+        assert (row["pods"], row["attachment"], harness.pod_links("app")) == (["app"], "ATTACHED", links)
+        assert list(harness.node.state_dir.glob("ledger.db.corrupt*")) == []
 
-        await switch(trial, current)
-        await trial.until(lambda: reported_pod(trial) == "app", "the status is written again")
-        assert trial.pod_links("app") == links
-        await trial.clean()
+        await switch(harness, current)
+        await harness.until(lambda: reported_pod(harness) == "app", "the status is written again")
+        assert harness.pod_links("app") == links
+        await harness.clean()
 
 
 @each_release(V0_1_6)
 async def test_a_pod_that_got_an_earlier_device_from_the_release_keeps_it_and_is_told(released_python):
     async with workplace() as make:
-        trial = await make()
-        trial.offer_uplink()
-        current, trial.agent = trial.agent, released_agent(trial, released_python)
-        await trial.start()
-        await start_first_pod(trial, "dummy", NET1)
-        await pass_on(trial, reallocation.other_device)
-        await trial.running("app")
-        links = trial.pod_links("app")
+        harness = await make()
+        harness.offer_uplink()
+        current, harness.agent = harness.agent, released_agent(harness, released_python)
+        await harness.start()
+        await start_first_pod(harness, "dummy", NET1)
+        await pass_on(harness, reallocation.other_device)
+        await harness.running("app")
+        links = harness.pod_links("app")
 
-        await switch(trial, current)
-        await eventually(lambda: bool(trial.events("app", "AllocationChanged")), "the pod is told")
-        assert trial.pod_links("app") == links
-        await trial.clean()
+        await switch(harness, current)
+        await eventually(lambda: bool(harness.events("app", "AllocationChanged")), "the pod is told")
+        assert harness.pod_links("app") == links
+        await harness.clean()

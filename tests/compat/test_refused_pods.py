@@ -13,8 +13,8 @@ from dragoman_testkit.sandbox.runtime import CreateContainerError
 from dragoman_testkit.waiting import eventually
 from tests.compat.commits import LAST, V0_1_7
 from tests.compat.releases import each_release
+from tests.e2e.harness import UPLINK
 from tests.e2e.setups.boots import new_boot
-from tests.e2e.trial import UPLINK
 from tests.policy import packets
 from tests.policy.sites import POLICIES, app, flows, make_site, pod, policy
 
@@ -35,96 +35,96 @@ async def start_pods(site):
     kata = objects.pod("kata", templates={"nic": "kata"})
     kata["spec"]["runtimeClassName"] = "kata"
     devices = objects.devices([objects.request("lan", "lan")], [objects.config({"podIfName": "lan"})])
-    site.trial.apply(objects.template("kata", devices), kata)
-    await site.trial.running(*REFUSALS)
+    site.harness.apply(objects.template("kata", devices), kata)
+    await site.harness.running(*REFUSALS)
 
 
-async def restart_containers(trial, names=tuple(REFUSALS)):
+async def restart_containers(harness, names=tuple(REFUSALS)):
     """Prepare each pod again, as a restarted kubelet does, and start another container in its sandbox."""
-    kubelet, runtime = trial.node.kubelet, trial.node.runtime
+    kubelet, runtime = harness.node.kubelet, harness.node.runtime
     for name in names:
-        spec = pod_spec(trial.api.get("pods", name, "default"), [("nic", trial.claim_of(name))])
+        spec = pod_spec(harness.api.get("pods", name, "default"), [("nic", harness.claim_of(name))])
         await kubelet.prepare_pod(spec)
         devices = kubelet.cdi_devices(spec, "app")
 
         async def starts(name=name, devices=devices):
             with contextlib.suppress(CreateContainerError):
-                await runtime.create_container(trial.node.pods.sandbox(name), "app", cdi_devices=devices)
+                await runtime.create_container(harness.node.pods.sandbox(name), "app", cdi_devices=devices)
                 return True
             return False
 
         await eventually(starts, f"a container of {name} starts")
-        assert "lan" in trial.pod_links(name)
+        assert "lan" in harness.pod_links(name)
 
 
 @pytest.mark.extended
 @each_release(LAST)
 async def test_a_networks_pod_outlasts_its_taken_address_and_a_policy_that_would_hold_it_back(released_python, release):
     async with make_site() as site:
-        trial = site.trial
-        trial.agent.python = released_python
+        harness = site.harness
+        harness.agent.python = released_python
         # The outside host has this address too.
         spec = {"type": "macvlan", "parent": UPLINK, "podIfName": "lan", "ranges": ["192.0.2.1-192.0.2.1/24"]}
-        trial.apply(*translate({"metadata": {"name": "home"}, "spec": spec}, objects.DRIVER).objects)
+        harness.apply(*translate({"metadata": {"name": "home"}, "spec": spec}, objects.DRIVER).objects)
         site.put(policy("typo", {"podSelector": {}}, networks="hmoe"))
-        await trial.start()
-        trial.start_pod("web", request=objects.request("net", "home"))
-        await trial.running("web")
-        await trial.attached("web")
+        await harness.start()
+        harness.start_pod("web", request=objects.request("net", "home"))
+        await harness.running("web")
+        await harness.attached("web")
 
-        await trial.agent.terminate()
-        trial.agent.python = sys.executable
-        await trial.start()
-        await restart_containers(trial, ["web"])
+        await harness.agent.terminate()
+        harness.agent.python = sys.executable
+        await harness.start()
+        await restart_containers(harness, ["web"])
 
-        await trial.agent.kill()
-        shutil.rmtree(trial.node.state_dir)
-        await trial.start()
-        await trial.node.kubelet.restart()
-        await trial.node.kubelet.registered(objects.DRIVER)
-        await restart_containers(trial, ["web"])
+        await harness.agent.kill()
+        shutil.rmtree(harness.node.state_dir)
+        await harness.start()
+        await harness.node.kubelet.restart()
+        await harness.node.kubelet.registered(objects.DRIVER)
+        await restart_containers(harness, ["web"])
 
-        packets.run(trial.node.pods.netns("web"), "ip", "link", "delete", "lan")
-        await eventually(lambda: any(link.addresses for link in trial.pod_links("web").values()), "the link returns")
-        assert list(trial.pod_links("web")["lan"].addresses) == ["192.0.2.1/24"]
+        packets.run(harness.node.pods.netns("web"), "ip", "link", "delete", "lan")
+        await eventually(lambda: any(link.addresses for link in harness.pod_links("web").values()), "the link returns")
+        assert list(harness.pod_links("web")["lan"].addresses) == ["192.0.2.1/24"]
 
 
 @each_release(V0_1_7)
 async def test_they_keep_their_links_and_their_containers_restart(released_python, release):
     async with make_site(enabled=False) as site:  # as the chart of that release had it
-        trial = site.trial
-        trial.agent.python = released_python
+        harness = site.harness
+        harness.agent.python = released_python
         site.put(policy("vpn", app("vpn") | {"ingress": [{"ports": [{"port": 80}]}]}))
-        await trial.start()
+        await harness.start()
         await start_pods(site)
-        found = await trial.run("config", "check", "--cluster")
+        found = await harness.run("config", "check", "--cluster")
         assert "Pod default/vpn: would not start again" in found.out
         assert "Pod default/raw: would not start again" in found.out
 
         # The new agent's rights may arrive after the agent.
-        await trial.agent.terminate()
-        trial.agent.python = sys.executable
-        trial.configure(pluginConfigs={"policy": {"nft": str(site.program)}})
+        await harness.agent.terminate()
+        harness.agent.python = sys.executable
+        harness.configure(pluginConfigs={"policy": {"nft": str(site.program)}})
         site.api.faults.fail(403, path=POLICIES, count=10_000)
-        await trial.start()
-        await restart_containers(trial)
+        await harness.start()
+        await restart_containers(harness)
         site.api.faults.clear()
         await site.expect(allowed=flows(OUTSIDE, VPN, 80), forbidden=flows(OUTSIDE, VPN, 81))
 
-        await trial.agent.kill()
-        shutil.rmtree(trial.node.state_dir)
-        await trial.start()
-        await trial.node.kubelet.restart()
-        await trial.node.kubelet.registered(objects.DRIVER)
-        await restart_containers(trial)
+        await harness.agent.kill()
+        shutil.rmtree(harness.node.state_dir)
+        await harness.start()
+        await harness.node.kubelet.restart()
+        await harness.node.kubelet.registered(objects.DRIVER)
+        await restart_containers(harness)
 
         for name in REFUSALS:
-            packets.run(trial.node.pods.netns(name), "ip", "link", "delete", "lan")
-            await eventually(lambda name=name: "lan" in trial.pod_links(name), f"the link of {name} returns")
-        await restart_containers(trial)
+            packets.run(harness.node.pods.netns(name), "ip", "link", "delete", "lan")
+            await eventually(lambda name=name: "lan" in harness.pod_links(name), f"the link of {name} returns")
+        await restart_containers(harness)
 
-        async with trial.node.powered_off():
-            new_boot(trial)
-        await trial.start()
+        async with harness.node.powered_off():
+            new_boot(harness)
+        await harness.start()
         for name, reason in REFUSALS.items():
             await site.held_back(name, reason)

@@ -26,50 +26,50 @@ POOL = {
 }
 
 
-def link_of_replica(trial):
-    (link,) = json.loads(packets.run(trial.node.pods.netns("db-0"), "ip", "-json", "address", "show", "net1"))
+def link_of_replica(harness):
+    (link,) = json.loads(packets.run(harness.node.pods.netns("db-0"), "ip", "-json", "address", "show", "net1"))
     return link["address"], [each["local"] for each in link["addr_info"] if each["scope"] == "global"]
 
 
-async def start_replica(trial, *sidecars):
+async def start_replica(harness, *sidecars):
     pod = objects.pod("db-0")
     pod["metadata"]["labels"] = {"statefulset.kubernetes.io/pod-name": "db-0"}
     (app,) = pod["spec"]["containers"]
     with_limit = app | {"resources": {"limits": {"deviceclass.resource.kubernetes.io/san": 1}}}
     pod["spec"]["containers"] = [*(app | {"name": name} for name in sidecars), with_limit]
-    trial.apply(pod)
-    await trial.running("db-0")
-    return link_of_replica(trial)
+    harness.apply(pod)
+    await harness.running("db-0")
+    return link_of_replica(harness)
 
 
-async def recreate_replica(trial, *sidecars):
-    trial.delete_pod("db-0")
-    await trial.ended("db-0")
-    return await start_replica(trial, *sidecars)
+async def recreate_replica(harness, *sidecars):
+    harness.delete_pod("db-0")
+    await harness.ended("db-0")
+    return await start_replica(harness, *sidecars)
 
 
-async def switch_to(trial, python):
-    await trial.agent.terminate()
-    trial.agent.python = python
-    await trial.start()
+async def switch_to(harness, python):
+    await harness.agent.terminate()
+    harness.agent.python = python
+    await harness.start()
 
 
 @each_release(V0_1_8)
 async def test_a_replica_keeps_its_address_through_an_upgrade_an_edit_and_their_rollback(released_python, release):
     async with make_site() as site:
-        trial = site.trial
-        trial.agent.python = released_python
-        await trial.start()
+        harness = site.harness
+        harness.agent.python = released_python
+        await harness.start()
         parameters = {"podIfName": "net1", "addressFrom": {"pool": "san"}}
-        trial.apply(POOL, objects.device_class("san", objects.manager_is("macvlan"), parameters))
-        first = await start_replica(trial)
+        harness.apply(POOL, objects.device_class("san", objects.manager_is("macvlan"), parameters))
+        first = await start_replica(harness)
 
-        await switch_to(trial, sys.executable)
-        assert await recreate_replica(trial, "metrics") == first
+        await switch_to(harness, sys.executable)
+        assert await recreate_replica(harness, "metrics") == first
 
-        await switch_to(trial, released_python)
-        assert link_of_replica(trial) == first
-        assert await recreate_replica(trial) == first
+        await switch_to(harness, released_python)
+        assert link_of_replica(harness) == first
+        assert await recreate_replica(harness) == first
 
-        await switch_to(trial, sys.executable)
-        assert await recreate_replica(trial, "metrics", "proxy") == first
+        await switch_to(harness, sys.executable)
+        assert await recreate_replica(harness, "metrics", "proxy") == first

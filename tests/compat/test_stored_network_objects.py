@@ -57,25 +57,25 @@ async def test_no_spec_rank_or_device_changes_and_new_pods_start(stored, agent, 
 
     async with workplace() as make:
         # Old fragments are kept only for claims that are older than the edit.
-        trial = await make(api=ApiServer(extra=KINDS, now=lambda: 1_700_000_000))
+        harness = await make(api=ApiServer(extra=KINDS, now=lambda: 1_700_000_000))
 
         def is_taken_over():
-            return all(annotation(trial.api.get("deviceclasses", name), DRIVER_LABEL) for name in networks)
+            return all(annotation(harness.api.get("deviceclasses", name), DRIVER_LABEL) for name in networks)
 
         if agent == "released":
-            trial.agent.python = create_environment(stored.commit.partition("/")[0], tmp_path)
+            harness.agent.python = create_environment(stored.commit.partition("/")[0], tmp_path)
         kernel.create_uplinks(["uplink1"])
-        restore(trial.api, *stored.all("Network"), *recorded, *map(without_owner, stored.all("ResourceClaim")))
-        await trial.start()
+        restore(harness.api, *stored.all("Network"), *recorded, *map(without_owner, stored.all("ResourceClaim")))
+        await harness.start()
 
         with ExitStack() as stack:
-            command = [sys.executable, "-m", "dragoman", "--config", trial.node.settings_file, "controller"]
+            command = [sys.executable, "-m", "dragoman", "--config", harness.node.settings_file, "controller"]
             stack.callback(stack.enter_context(subprocess.Popen(command)).terminate)  # noqa: ASYNC220 - does not wait
-            await trial.until(is_taken_over, "the controller has marked the classes")
-            trial.apply(*(pod(f"new-{name}", name) for name in networks))
-            await trial.running(*(f"new-{name}" for name in networks))
+            await harness.until(is_taken_over, "the controller has marked the classes")
+            harness.apply(*(pod(f"new-{name}", name) for name in networks))
+            await harness.running(*(f"new-{name}" for name in networks))
 
-            assert [list(trial.pod_links(f"new-{name}")) for name in networks] == [[name] for name in networks]
-            assert trial.published().keys() == devices
-            present = generated(body for plural in GENERATED.values() for body in trial.api.list(plural))
+            assert [list(harness.pod_links(f"new-{name}")) for name in networks] == [[name] for name in networks]
+            assert harness.published().keys() == devices
+            present = generated(body for plural in GENERATED.values() for body in harness.api.list(plural))
             assert essentials(present) == essentials(recorded)

@@ -26,17 +26,17 @@ def cdi_ids(folder):
     return {f"{spec['kind']}={device['name']}" for spec in specs for device in spec["devices"]}
 
 
-async def check_and_delete_the_pods(trial):
+async def check_and_delete_the_pods(harness):
     """The agent's own settings ask for neither single specs nor tokens."""
-    assert not misjudged(trial, "checked")
-    assert not misjudged(trial, "port", "addresses", "macs", wire="port")
+    assert not misjudged(harness, "checked")
+    assert not misjudged(harness, "port", "addresses", "macs", wire="port")
     for name in PODS:
-        assert spec_classes(trial, name) == ["guard"]
-        assert b'"net1"' in trial.node.pods.container(name, "app").read(metadata_file())
-    await eventually(lambda: len(numa_tokens.sockets(trial)) == 1, "the pinned pod keeps its tokens")
+        assert spec_classes(harness, name) == ["guard"]
+        assert b'"net1"' in harness.node.pods.container(name, "app").read(metadata_file())
+    await eventually(lambda: len(numa_tokens.sockets(harness)) == 1, "the pinned pod keeps its tokens")
 
-    await trial.node.drain()
-    assert cdi_ids(trial.node.cdi_dir) == set()
+    await harness.node.drain()
+    assert cdi_ids(harness.node.cdi_dir) == set()
     assert packets.run("/proc/thread-self/ns/net", "nft", "list", "tables") == ""
 
 
@@ -45,19 +45,19 @@ async def check_and_delete_the_pods(trial):
 @pytest.mark.asyncio(loop_scope="session")
 @pytest.mark.parametrize("stored", WITH_OPTIONS, ids=str)
 async def test_pods_start_from_the_stored_state_with_the_cdi_ids_that_the_kubelet_has(stored):
-    async with wired_node(singleCdiSpec=False) as trial:
-        shutil.copytree(stored.path("state"), trial.node.state_dir, dirs_exist_ok=True)
-        shutil.copytree(stored.path("cdi"), trial.node.cdi_dir, dirs_exist_ok=True)
+    async with wired_node(singleCdiSpec=False) as harness:
+        shutil.copytree(stored.path("state"), harness.node.state_dir, dirs_exist_ok=True)
+        shutil.copytree(stored.path("cdi"), harness.node.cdi_dir, dirs_exist_ok=True)
         pods = [pod | {"status": pod["status"] | {"phase": "Pending"}} for pod in stored.all("Pod")]
         for pod in pods:  # The pods get new sandboxes, in which the source check refuses NET_RAW.
             pod["spec"]["containers"][0]["securityContext"] = NO_NET_RAW
-        restore(trial.api, *stored.all("ResourceClaim"), *pods)
+        restore(harness.api, *stored.all("ResourceClaim"), *pods)
 
-        await trial.start()
-        await trial.running(*PODS)
+        await harness.start()
+        await harness.running(*PODS)
 
-        assert cdi_ids(trial.node.cdi_dir) == cdi_ids(stored.path("cdi"))
-        await check_and_delete_the_pods(trial)
+        assert cdi_ids(harness.node.cdi_dir) == cdi_ids(stored.path("cdi"))
+        await check_and_delete_the_pods(harness)
 
 
 @pytest.mark.variation
@@ -66,17 +66,17 @@ async def test_pods_start_from_the_stored_state_with_the_cdi_ids_that_the_kubele
 @pytest.mark.asyncio(loop_scope="session")
 @each_release(V0_1_3, V0_1_4, V0_1_5, V0_1_6, V0_1_7, LAST)
 async def test_running_pods_are_taken_over(released_python):
-    async with wired_node(podUid=str(uuid.uuid4()), **OPTIONS) as trial:
-        old = trial.agent
+    async with wired_node(podUid=str(uuid.uuid4()), **OPTIONS) as harness:
+        old = harness.agent
         old.python = released_python
-        await trial.start()
-        await run_pods(trial)
+        await harness.start()
+        await run_pods(harness)
 
-        trial.agent = trial.another_agent("new", podUid=str(uuid.uuid4()), singleCdiSpec=False, pluginConfigs={})
-        await trial.start()
+        harness.agent = harness.another_agent("new", podUid=str(uuid.uuid4()), singleCdiSpec=False, pluginConfigs={})
+        await harness.start()
         assert await old.terminate() == 0
 
-        await check_and_delete_the_pods(trial)
+        await check_and_delete_the_pods(harness)
 
 
 @pytest.mark.parametrize("stored", TRAFFIC_CLASSES, ids=str)

@@ -38,7 +38,7 @@ def forbidden(db):
 
 def replace_policy_state(site, stored, *, without_rules):
     """Give a stopped node what the release stored. The links have new ids, which name their notes and tables."""
-    state = site.trial.node.state_dir
+    state = site.harness.node.state_dir
     ids = link_ids(stored.node), link_ids(state / "ledger.db")
 
     def renamed(text):
@@ -67,19 +67,19 @@ def link_ids(ledger):
 async def test_rules_are_kept_rebuilt_without_the_api_server_and_removed_with_their_policies(stored):
     async with make_site(blocked=NEEDS_API) as site:
         site.label_namespace("default", {"team": "shop"})
-        await site.trial.start()
+        await site.harness.start()
         for pod in PODS:
             with with_uid_of(stored.one("Pod", pod.name)):
                 site.create(pod)
         await site.running(*PODS)
-        assert await site.trial.agent.terminate() == 0
+        assert await site.harness.agent.terminate() == 0
         replace_policy_state(site, stored, without_rules="db")
         site.cluster.policies = stored.all("MultiNetworkPolicy")
         restore(site.api, *site.cluster.policies, *stored.all("PeerSet"))
 
         # Only the list on disk has the policy, and only the note has the pod's named port.
         await site.api.stop(for_now=True)
-        await site.trial.agent.launch()
+        await site.harness.agent.launch()
         await eventually(lambda: packets.run(site.netns(PODS[0]), "nft", "list", "tables"), "db has rules again")
         await site.expect(allowed=by_blocks(DB), forbidden=forbidden(DB))
         # The rules may have come into force in the middle of that pass, so db is checked again.

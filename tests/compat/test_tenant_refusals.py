@@ -14,8 +14,8 @@ from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.waiting import eventually
 from tests.compat.commits import V0_1_7
 from tests.compat.releases import each_release
+from tests.e2e.harness import UPLINK
 from tests.e2e.setups.boots import new_boot
-from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
 from tests.objects.addresses import address_pool
 from tests.objects.selectors import spellings
@@ -85,43 +85,43 @@ def add_nic():
     ip("link add nic address 02:00:00:00:09:01 up type veth peer name nic-wire", "link set nic-wire up")
 
 
-async def have_their_links(trial):
-    await trial.running(*PODS)
-    await trial.attached(*PODS)
-    assert [pod for pod in PODS if not trial.pod_links(pod)["net1"].addresses] == []
-    await trial.settled()
+async def have_their_links(harness):
+    await harness.running(*PODS)
+    await harness.attached(*PODS)
+    assert [pod for pod in PODS if not harness.pod_links(pod)["net1"].addresses] == []
+    await harness.settled()
 
 
 @each_release(V0_1_7)
 async def test_prepared_claims_outlive_a_reboot_and_a_lost_ledger_and_new_ones_are_refused(released_python, release):
     async with workplace() as make:
-        trial = await make(**SETTINGS)
+        harness = await make(**SETTINGS)
         kernel.create_uplinks(["private", "wide"])
         add_nic()
-        trial.apply(*manifests())
-        today, trial.agent.python = trial.agent.python, released_python
-        await trial.start()
-        trial.apply(*(objects.pod(name, templates={"nic": name}) for name in PODS))
-        await have_their_links(trial)
+        harness.apply(*manifests())
+        today, harness.agent.python = harness.agent.python, released_python
+        await harness.start()
+        harness.apply(*(objects.pod(name, templates={"nic": name}) for name in PODS))
+        await have_their_links(harness)
 
-        trial.agent.python = today
+        harness.agent.python = today
         for reboots, loses_ledger in ((False, False), (True, False), (True, True)):
-            await trial.agent.kill()
+            await harness.agent.kill()
             if loses_ledger:
-                shutil.rmtree(trial.node.state_dir)
+                shutil.rmtree(harness.node.state_dir)
             if reboots:
-                async with trial.node.powered_off():
-                    new_boot(trial)
-                    await eventually(lambda: "nic-wire" not in trial.host_links(), "the pod's namespace is gone")
+                async with harness.node.powered_off():
+                    new_boot(harness)
+                    await eventually(lambda: "nic-wire" not in harness.host_links(), "the pod's namespace is gone")
                     add_nic()
-            await trial.start()
-            await have_their_links(trial)
+            await harness.start()
+            await have_their_links(harness)
 
-        trial.apply(*(objects.pod(f"new-{name}", templates={"nic": name}) for name in PODS))
+        harness.apply(*(objects.pod(f"new-{name}", templates={"nic": name}) for name in PODS))
         for name, refusal in REFUSALS.items():
-            await trial.until(partial(trial.events, f"new-{name}", "FailedPrepare"), f"a new pod {name} is refused")
-            assert refusal in trial.events(f"new-{name}", "FailedPrepare")[0]
-        assert {trial.phase(f"new-{name}") for name in PODS} == {"Pending"}
+            await harness.until(partial(harness.events, f"new-{name}", "FailedPrepare"), f"a new pod {name} is refused")
+            assert refusal in harness.events(f"new-{name}", "FailedPrepare")[0]
+        assert {harness.phase(f"new-{name}") for name in PODS} == {"Pending"}
 
-        output = await trial.run("config", "check", "--cluster")
+        output = await harness.run("config", "check", "--cluster")
         assert [refusal for refusal in REFUSALS.values() if refusal not in output.out] == [], output

@@ -36,13 +36,13 @@ def manifests(dummy):
     yield objects.template("correct", objects.devices([objects.request("net", "dummy"), side]))
 
 
-async def have_their_links(trial):
-    await trial.running(*PODS)
+async def have_their_links(harness):
+    await harness.running(*PODS)
     for pod in PODS:
-        links = trial.pod_links(pod)
+        links = harness.pod_links(pod)
         assert (len(links), len(links["net1"].addresses)) == (2, 1)
-        assert [event for event in trial.events(pod) if "do not fit" in event] == []
-    await trial.settled()
+        assert [event for event in harness.events(pod) if "do not fit" in event] == []
+    await harness.settled()
 
 
 @each_release(V0_1_6)
@@ -50,44 +50,46 @@ async def test_prepared_claims_outlive_an_upgrade_a_reboot_and_a_lost_ledger_and
     released_python, release
 ):
     async with workplace() as make:
-        trial = await make()
+        harness = await make()
         uplink = {"ifaces": [{"parentIfName": "uplink0", "count": 8, "shared": True}]}
-        trial.configure(deviceManagerConfigs=trial.with_dummies(8) | {"macvlan": uplink})
-        trial.apply(objects.device_class("uplink", objects.manager_is("macvlan")))
-        trial.apply(*manifests(objects.manager_is("dummy")))
-        today, trial.agent.python = trial.agent.python, released_python
-        await trial.start()
-        trial.apply(*(objects.pod(name, templates={"nic": name}) for name in PODS))
-        await have_their_links(trial)
+        harness.configure(deviceManagerConfigs=harness.with_dummies(8) | {"macvlan": uplink})
+        harness.apply(objects.device_class("uplink", objects.manager_is("macvlan")))
+        harness.apply(*manifests(objects.manager_is("dummy")))
+        today, harness.agent.python = harness.agent.python, released_python
+        await harness.start()
+        harness.apply(*(objects.pod(name, templates={"nic": name}) for name in PODS))
+        await have_their_links(harness)
 
-        trial.agent.python = today
+        harness.agent.python = today
         for reboots, loses_ledger in ((False, False), (True, False), (False, True), (True, True)):
-            await trial.agent.kill()
+            await harness.agent.kill()
             if loses_ledger:
-                shutil.rmtree(trial.node.state_dir)
+                shutil.rmtree(harness.node.state_dir)
             if reboots:
-                async with trial.node.powered_off():
-                    new_boot(trial)
-            await trial.start()
-            await have_their_links(trial)
+                async with harness.node.powered_off():
+                    new_boot(harness)
+            await harness.start()
+            await have_their_links(harness)
 
-        trial.apply(*(objects.pod(f"new-{name}", templates={"nic": name}) for name in PODS))
+        harness.apply(*(objects.pod(f"new-{name}", templates={"nic": name}) for name in PODS))
         for name, key in zip(PODS, ("namespaces", "allowed.mtu.max", "vlan", "vlan"), strict=True):
-            await trial.until(lambda name=name: trial.events(f"new-{name}", "FailedPrepare"), "a new pod is refused")
-            assert f"{key}: " in trial.events(f"new-{name}", "FailedPrepare")[0]
-        assert "with those of DeviceClass open," in trial.events("new-open", "FailedPrepare")[0]
+            await harness.until(
+                lambda name=name: harness.events(f"new-{name}", "FailedPrepare"), "a new pod is refused"
+            )
+            assert f"{key}: " in harness.events(f"new-{name}", "FailedPrepare")[0]
+        assert "with those of DeviceClass open," in harness.events("new-open", "FailedPrepare")[0]
 
 
 async def test_the_command_of_the_manual_finds_them_in_a_cluster():
     page = (Path(__file__).parents[2] / "docs/operate/upgrade.md").read_text()
     (command,) = re.findall(r"\$ dragoman (config check .*)\n", page)
     async with workplace() as make:
-        trial = await make()
-        trial.offer_uplink()
-        await trial.start()
+        harness = await make()
+        harness.offer_uplink()
+        await harness.start()
         # These classes name no manager, so only the slices show that their devices take no VLAN.
-        trial.apply(*manifests(f'device.attributes["{objects.DRIVER}"].ifName == "dummy0"'))
-        output = await trial.run(*command.split())
+        harness.apply(*manifests(f'device.attributes["{objects.DRIVER}"].ifName == "dummy0"'))
+        output = await harness.run(*command.split())
 
     assert output.code == 1
     assert sorted(re.findall(r": (DeviceClass|ResourceClaimTemplate) (?:default/)?(\w+):", output.out)) == [

@@ -5,7 +5,7 @@ import pytest
 import pytest_asyncio
 
 from dragoman.kubelet.environment import prepare_environment
-from tests.e2e.trial import MakeTrial, Trial, borrowed
+from tests.e2e.harness import Harness, MakeHarness, borrowed
 from tests.e2e.workplace import workplace
 from tests.policy.sites import make_site
 
@@ -22,28 +22,28 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def make_trial() -> AsyncIterator[MakeTrial]:
+async def make_harness() -> AsyncIterator[MakeHarness]:
     """Make nodes that belong to one test."""
     async with workplace() as make:
         yield make
 
 
 @pytest_asyncio.fixture(loop_scope="session", scope="module")
-async def shared() -> AsyncIterator[Trial]:
+async def shared() -> AsyncIterator[Harness]:
     """A node with a started agent for the tests of a module: dummy devices, a shared uplink, a scripted manager."""
     async with workplace() as make:
-        trial = await make()
-        trial.offer_uplink()
-        trial.script("odd")
-        await trial.start()
-        yield trial
+        harness = await make()
+        harness.offer_uplink()
+        harness.script("odd")
+        await harness.start()
+        yield harness
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def trial(shared: Trial) -> AsyncIterator[Trial]:
+async def harness(shared: Harness) -> AsyncIterator[Harness]:
     """The shared node for one test."""
-    async with borrowed(shared) as trial:
-        yield trial
+    async with borrowed(shared) as harness:
+        yield harness
 
 
 @pytest_asyncio.fixture(loop_scope="session", scope="module")
@@ -51,7 +51,7 @@ async def shared_site():
     """A node with an agent and a controller that enforce network policies."""
     async with make_site() as site:
         await site.start_controller()
-        await site.trial.start()
+        await site.harness.start()
         yield site
 
 

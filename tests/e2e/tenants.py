@@ -26,7 +26,7 @@ from dragoman_multus._pod.annotation import parse_annotation
 from dragoman_multus._pod.claims import claim_spec
 from dragoman_testkit import objects
 from tests.cni.observe import sh
-from tests.e2e.trial import Trial
+from tests.e2e.harness import Harness
 
 PLAIN_KINDS = ("macvlan", "bridge", "bridge", "host-device")
 """Those that need no VLANs or ipvlan in the kernel."""
@@ -191,27 +191,27 @@ def cable(tenants: Sequence[Tenant], *, filtering: bool) -> None:
     sh("\n".join(["ip -batch - <<END", *lines, "END"]))
 
 
-async def breaches(trial: Trial, tenants: Sequence[Tenant]) -> list[str]:
+async def breaches(harness: Harness, tenants: Sequence[Tenant]) -> list[str]:
     """Try every claim in a pod, and return what they reach outside their rules. A plain annotation must work."""
-    trial.apply(*(body for each in tenants for body in each.definition.objects))
+    harness.apply(*(body for each in tenants for body in each.definition.objects))
     found = []
     for turn in range(len(tenants[0].claims)):
         pods = {f"t{each.number}-{turn}": each for each in tenants}
         for name, tenant in pods.items():
-            trial.apply(objects.template(name, tenant.claims[turn]), objects.pod(name, templates={"nic": name}))
+            harness.apply(objects.template(name, tenant.claims[turn]), objects.pod(name, templates={"nic": name}))
         for name, tenant in pods.items():
-            await trial.until(partial(_is_decided, trial, name, may_fail=turn > 0), f"{tenant} starts")
+            await harness.until(partial(_is_decided, harness, name, may_fail=turn > 0), f"{tenant} starts")
         node = await asyncio.to_thread(_Node)
         for name, tenant in pods.items():
-            netns = trial.node.pods.netns(name) if trial.phase(name) == "Running" else None
+            netns = harness.node.pods.netns(name) if harness.phase(name) == "Running" else None
             where = f"by {tenant} and claim {json.dumps(tenant.claims[turn]['devices']['config'])}"
             found += [f"{each} is reached {where}" for each in await asyncio.to_thread(outside, tenant, netns, node)]
-        await trial.node.drain()
+        await harness.node.drain()
     return found
 
 
-def _is_decided(trial: Trial, pod: str, *, may_fail: bool) -> bool:
-    return trial.phase(pod) == "Running" or (may_fail and bool(trial.events(pod, "FailedPrepare")))
+def _is_decided(harness: Harness, pod: str, *, may_fail: bool) -> bool:
+    return harness.phase(pod) == "Running" or (may_fail and bool(harness.events(pod, "FailedPrepare")))
 
 
 class _Node:

@@ -16,7 +16,7 @@ import pytest
 import yaml
 
 from dragoman_testkit import objects
-from tests.e2e.trial import UPLINK
+from tests.e2e.harness import UPLINK
 from tests.support.iproute import ip
 
 pytestmark = pytest.mark.variation
@@ -129,8 +129,8 @@ def generate(rng, name):
     return [*manifests, objects.template(name, objects.devices(requests, configs))], entries
 
 
-def devices_of(trial, pod):
-    claim, published = trial.claim_of(pod), trial.published()
+def devices_of(harness, pod):
+    claim, published = harness.claim_of(pod), harness.published()
     entries = claim["status"].get("devices") or ()
     interfaces = {(each["device"], each.get("shareID")): each.get("networkData", {}) for each in entries}
     return [
@@ -139,15 +139,17 @@ def devices_of(trial, pod):
             published[result["device"]]["attributes"]["deviceManager"]["string"],
             interfaces.get((result["device"], result.get("shareID")), {}).get("interfaceName"),
         )
-        for result in trial.results(claim)
+        for result in harness.results(claim)
     ]
 
 
-def in_kernel(trial, pod, device):
+def in_kernel(harness, pod, device):
     """Return the parameters that a link has. Other kinds than a bridge port lack the keys of a port."""
 
     def read(command):
-        return subprocess.check_output(["nsenter", f"--net={trial.node.pods.netns(pod)}", *command.split()], text=True)
+        return subprocess.check_output(
+            ["nsenter", f"--net={harness.node.pods.netns(pod)}", *command.split()], text=True
+        )
 
     def show(command):
         return json.loads(read(f"{command} dev {device.interface}"))
@@ -192,11 +194,11 @@ def written_for(device, entries):
     return [(entry, key) for entry in entries if device.request in entry.requests for key in entry.parameters]
 
 
-def missing_keys(trial, pod, entries):
+def missing_keys(harness, pod, entries):
     """Yield the keys that a running pod's devices lack."""
-    devices = devices_of(trial, pod)
+    devices = devices_of(harness, pod)
     for device in devices:
-        found, written = in_kernel(trial, pod, device), written_for(device, entries)
+        found, written = in_kernel(harness, pod, device), written_for(device, entries)
         last = {key: entry.parameters[key] for entry, key in written}
         for entry, key in written:
             if key in TAKES[device.manager]:
@@ -228,32 +230,32 @@ def grounds_for_refusal(devices, entries, manifests):
     return grounds
 
 
-def is_decided(trial, pod):
-    if trial.phase(pod) != "Running":
-        return bool(trial.events(pod, "FailedPrepare"))
-    return all(device.interface for device in devices_of(trial, pod))
+def is_decided(harness, pod):
+    if harness.phase(pod) != "Running":
+        return bool(harness.events(pod, "FailedPrepare"))
+    return all(device.interface for device in devices_of(harness, pod))
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-async def test_each_key_is_read_back_from_the_kernel_or_named_by_a_refusal(make_trial, seed):
-    trial = await make_trial(deviceManagerConfigs=MANAGERS)
+async def test_each_key_is_read_back_from_the_kernel_or_named_by_a_refusal(make_harness, seed):
+    harness = await make_harness(deviceManagerConfigs=MANAGERS)
     wires = [f"link add {nic} up type veth peer name wire-{nic}\nlink set wire-{nic} up" for nic in NICS]
     ip(*wires, "link add br0 up type bridge", "link add br1 up type bridge")
-    await trial.start()
+    await harness.start()
 
     rng, outcomes = random.Random(seed), []
     for pod in (f"pod{number}" for number in range(CLAIMS)):
         manifests, entries = generate(rng, pod)
-        trial.apply(*manifests, objects.pod(pod, templates={"nic": pod}))
-        await trial.until(partial(is_decided, trial, pod), f"{pod} runs or is refused")
+        harness.apply(*manifests, objects.pod(pod, templates={"nic": pod}))
+        await harness.until(partial(is_decided, harness, pod), f"{pod} runs or is refused")
 
-        outcomes.append(trial.phase(pod))
-        if trial.phase(pod) == "Running":
-            assert list(missing_keys(trial, pod, entries)) == [], yaml.safe_dump_all(manifests)
+        outcomes.append(harness.phase(pod))
+        if harness.phase(pod) == "Running":
+            assert list(missing_keys(harness, pod, entries)) == [], yaml.safe_dump_all(manifests)
         else:
-            refusal = trial.events(pod, "FailedPrepare")[0]
-            grounds = grounds_for_refusal(devices_of(trial, pod), entries, manifests)
+            refusal = harness.events(pod, "FailedPrepare")[0]
+            grounds = grounds_for_refusal(devices_of(harness, pod), entries, manifests)
             named = set(re.findall(r"(\w+)[.\w]*: ", refusal))
             assert named & grounds, f"{refusal}\n{yaml.safe_dump_all(manifests)}"
-        await trial.node.drain()
+        await harness.node.drain()
     assert CLAIMS / 4 < outcomes.count("Running") < CLAIMS, "both outcomes are common"

@@ -195,9 +195,9 @@ def test_a_bridge_is_reported_exactly_if_the_rules_of_iptables_drop_its_packets(
 
 
 @pytest.mark.variation
-async def test_a_policy_sees_the_client_also_after_the_firewall_is_reloaded(make_trial):
+async def test_a_policy_sees_the_client_also_after_the_firewall_is_reloaded(make_harness):
     def connect(port, timeout=30):
-        client, server = (str(trial.node.pods.netns(name)) for name in ("client", "server"))
+        client, server = (str(harness.node.pods.netns(name)) for name in ("client", "server"))
         return source_seen(client, server, SERVER[0], port=port, timeout=timeout)
 
     def check_policy():
@@ -206,19 +206,21 @@ async def test_a_policy_sees_the_client_also_after_the_firewall_is_reloaded(make
             connect(7001, timeout=0.3)
 
     bridges = {"bridge": {"bridges": [{"name": "br0", "create": True}]}}
-    trial = await make_trial(api=ApiServer(extra=EXTRA_KINDS), deviceManagerConfigs=bridges)
+    harness = await make_harness(api=ApiServer(extra=EXTRA_KINDS), deviceManagerConfigs=bridges)
     filter_bridges(on=True)
     nft(NODE_RULES)
     blocks = {7000: {"cidr": f"{CLIENT[0]}/32"}, 7001: {"cidr": "198.51.100.0/24", "except": [f"{CLIENT[0]}/32"]}}
     rules = [{"from": [{"ipBlock": block}], "ports": [{"port": port}]} for port, block in blocks.items()]
     metadata = {"name": "ports", "annotations": {"dragoman.dev/policy-for-class": "ports"}}
     head = {"apiVersion": "k8s.cni.cncf.io/v1beta1", "kind": "MultiNetworkPolicy", "metadata": metadata}
-    trial.api.create(head | {"spec": {"podSelector": {}, "ingress": rules}}, "default")
-    trial.apply(objects.device_class("ports", objects.manager_is("bridge"), {"gatewayAddresses": [f"{GATEWAY[0]}/24"]}))
-    await trial.start()
+    harness.api.create(head | {"spec": {"podSelector": {}, "ingress": rules}}, "default")
+    harness.apply(
+        objects.device_class("ports", objects.manager_is("bridge"), {"gatewayAddresses": [f"{GATEWAY[0]}/24"]})
+    )
+    await harness.start()
     for name, addresses in (("client", CLIENT), ("server", SERVER)):
-        trial.start_pod(name, {"addresses": [f"{addresses[0]}/24"]}, objects.request("net", "ports"))
-    await trial.running("client", "server")
+        harness.start_pod(name, {"addresses": [f"{addresses[0]}/24"]}, objects.request("net", "ports"))
+    await harness.running("client", "server")
     check_policy()
 
     nft("flush ruleset" + NODE_RULES)
@@ -227,24 +229,24 @@ async def test_a_policy_sees_the_client_also_after_the_firewall_is_reloaded(make
 
 
 @pytest.mark.variation
-async def test_explain_names_the_chain_that_drops_a_pods_traffic_also_without_the_nodes_report(make_trial):
+async def test_explain_names_the_chain_that_drops_a_pods_traffic_also_without_the_nodes_report(make_harness):
     def warnings():
-        return trial.claim_of("web")["status"]["devices"][0]["data"].get("warnings")
+        return harness.claim_of("web")["status"]["devices"][0]["data"].get("warnings")
 
-    trial = await make_trial(deviceManagerConfigs={"bridge": {"bridges": [{"name": "br0", "create": True}]}})
+    harness = await make_harness(deviceManagerConfigs={"bridge": {"bridges": [{"name": "br0", "create": True}]}})
     filter_bridges(on=True)
-    trial.apply(objects.device_class("ports", objects.manager_is("bridge")))
-    await trial.start()
-    trial.start_pod("web", {"addresses": [f"{CLIENT[0]}/24"]}, objects.request("net", "ports"))
-    await trial.running("web")
-    await trial.attached("web")
+    harness.apply(objects.device_class("ports", objects.manager_is("bridge")))
+    await harness.start()
+    harness.start_pod("web", {"addresses": [f"{CLIENT[0]}/24"]}, objects.request("net", "ports"))
+    await harness.running("web")
+    await harness.attached("web")
     nft("add table ip filter; add chain ip filter FORWARD { type filter hook forward priority 0; policy drop; }")
-    await trial.until(warnings, "the claim has the warning")
+    await harness.until(warnings, "the claim has the warning")
 
-    trial.api.faults.forbid("nodereports", verb="list")
-    explained = await trial.run("explain", "pod", "web")
+    harness.api.faults.forbid("nodereports", verb="list")
+    explained = await harness.run("explain", "pod", "web")
     assert (explained.code, "ip filter FORWARD" in explained.out.splitlines()[0]) == (0, True), explained
     assert "you may not list nodereports" in explained.out
 
     nft("delete table ip filter")
-    await trial.until(lambda: not warnings(), "the warning is gone")
+    await harness.until(lambda: not warnings(), "the warning is gone")

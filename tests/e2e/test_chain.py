@@ -15,7 +15,7 @@ import pytest
 
 from dragoman_testkit import objects
 from tests.e2e import thirdparty
-from tests.e2e.trial import UPLINK
+from tests.e2e.harness import UPLINK
 from tests.objects.selectors import spellings
 
 pytestmark = pytest.mark.variation
@@ -59,17 +59,17 @@ WITHOUT_DEVICES = {
 class Node:
     """What an administrator can change. Each manager has one device, in a pool of its own."""
 
-    def __init__(self, trial):
-        self.trial, self.site, self.blocked = trial, trial.node.folder / "site", []
+    def __init__(self, harness):
+        self.harness, self.site, self.blocked = harness, harness.node.folder / "site", []
         self.right = {
             "bridge": {"bridges": [{"name": "br5", "create": True, "count": 1}]},
-            "dummy": trial.dummies(1),
+            "dummy": harness.dummies(1),
             "macvlan": {"ifaces": [{"parentIfName": UPLINK, "count": 1}]},
             "modem": {"ports": ["port0"]},
         }
         self.sections, self.filters = dict(self.right), {name: {} for name in self.right}
         self.install("modem")
-        trial.agent.environ.update(thirdparty.path(self.site))
+        harness.agent.environ.update(thirdparty.path(self.site))
 
     def install(self, name):
         thirdparty.install(self.site, name, MODEM)
@@ -78,7 +78,7 @@ class Node:
         shutil.rmtree(next(self.site.glob(f"dragoman_{name}-*")))
 
     def break_import(self, name):
-        self.trial.agent.forked = False  # a fork has imported the standard plugins already
+        self.harness.agent.forked = False  # a fork has imported the standard plugins already
         (self.site / f"dragoman_{name}.py").write_text("import absent_library")
 
     def repair(self, name):
@@ -92,7 +92,7 @@ class Node:
         pools = [
             {"name": f"of-{name}", "filter": {"deviceManagers": [name], **more}} for name, more in self.filters.items()
         ]
-        self.trial.configure(deviceManagerConfigs=self.sections, pools=pools, blockedPlugins=self.blocked)
+        self.harness.configure(deviceManagerConfigs=self.sections, pools=pools, blockedPlugins=self.blocked)
 
 
 @dataclass
@@ -150,42 +150,42 @@ FAULTS = {
 SLOW = [pytest.mark.soak, pytest.mark.extended]
 
 
-def ask_for(trial, manager):
+def ask_for(harness, manager):
     selectors = [*spellings("deviceManager", manager), *spellings("pool", f"of-{manager}")]
     for number, selector in enumerate(selectors):
         name = f"{manager}-{number}"
-        trial.apply(objects.device_class(name, selector, PARAMETERS[manager]))
-        trial.apply(objects.claim(name, objects.devices([objects.request("net", name)])))
-    trial.apply(objects.pod(manager, claims={"nic": f"{manager}-0"}))
+        harness.apply(objects.device_class(name, selector, PARAMETERS[manager]))
+        harness.apply(objects.claim(name, objects.devices([objects.request("net", name)])))
+    harness.apply(objects.pod(manager, claims={"nic": f"{manager}-0"}))
     return len(selectors)
 
 
 async def start(node):
     """Start the agent, and wait until its report is about published devices."""
     node.save()
-    await node.trial.start()
-    earlier = renewals(node.trial)
-    await node.trial.until(lambda: renewals(node.trial) != earlier, "the report is renewed")
+    await node.harness.start()
+    earlier = renewals(node.harness)
+    await node.harness.until(lambda: renewals(node.harness) != earlier, "the report is renewed")
 
 
-def renewals(trial):
-    return [report["status"]["renewTime"] for report in trial.api.list("nodereports") if "chain" in report["status"]]
+def renewals(harness):
+    return [report["status"]["renewTime"] for report in harness.api.list("nodereports") if "chain" in report["status"]]
 
 
-async def explained(trial, *subjects):
-    return json.loads((await trial.run("explain", *subjects, "-o", "json")).out)["subjects"]
+async def explained(harness, *subjects):
+    return json.loads((await harness.run("explain", *subjects, "-o", "json")).out)["subjects"]
 
 
 @pytest.mark.parametrize("step", [pytest.param(step, marks=() if step == "disabled" else SLOW) for step in FAULTS])
-async def test_the_first_sentence_names_the_step_and_its_advice_starts_the_pod(make_trial, step):
-    fault, trial = FAULTS[step], await make_trial(monitoring={"heartbeat": 3})
-    node = Node(trial)
+async def test_the_first_sentence_names_the_step_and_its_advice_starts_the_pod(make_harness, step):
+    fault, harness = FAULTS[step], await make_harness(monitoring={"heartbeat": 3})
+    node = Node(harness)
     for manager in fault.managers:
         fault.cause(node, manager)
     await start(node)
-    asked = sum(ask_for(trial, manager) for manager in fault.managers)
+    asked = sum(ask_for(harness, manager) for manager in fault.managers)
 
-    answers, status = await explained(trial), (await trial.run("status", "-o", "json")).out
+    answers, status = await explained(harness), (await harness.run("status", "-o", "json")).out
     assert len(answers) == asked
     for answer in answers:
         manager = answer["name"].partition("-")[0]
@@ -200,52 +200,52 @@ async def test_the_first_sentence_names_the_step_and_its_advice_starts_the_pod(m
         fault.follow(node, manager)
     node.save()
     if "restart the agent" in cause["advice"]:
-        await trial.agent.terminate()
-        await trial.start()
+        await harness.agent.terminate()
+        await harness.start()
     elif "SIGHUP" in cause["advice"]:
-        trial.agent.send(signal.SIGHUP)
-    await trial.running(*fault.managers)
+        harness.agent.send(signal.SIGHUP)
+    await harness.running(*fault.managers)
 
 
 @pytest.mark.soak
 @pytest.mark.extended
-async def test_after_publishing_come_the_selector_then_a_free_device_then_the_parameters(make_trial):
-    trial = await make_trial(monitoring={"heartbeat": 3})
-    await start(Node(trial))
+async def test_after_publishing_come_the_selector_then_a_free_device_then_the_parameters(make_harness):
+    harness = await make_harness(monitoring={"heartbeat": 3})
+    await start(Node(harness))
     for number, manager in enumerate(PARAMETERS):
         name, right = f"{manager}-class", f"of-{manager}"
-        trial.apply(objects.device_class(f"{manager}-any", objects.manager_is(manager)))
-        trial.start_pod(f"{manager}-holder", request=objects.request("net", f"{manager}-any"))
-        await trial.running(f"{manager}-holder")
-        trial.apply(objects.device_class(name, spellings("pool", f"{right}x")[number]))
-        trial.start_pod(manager, {"mtu": "large"}, objects.request("net", name))
-        (answer,) = await explained(trial, f"pod/{manager}")
+        harness.apply(objects.device_class(f"{manager}-any", objects.manager_is(manager)))
+        harness.start_pod(f"{manager}-holder", request=objects.request("net", f"{manager}-any"))
+        await harness.running(f"{manager}-holder")
+        harness.apply(objects.device_class(name, spellings("pool", f"{right}x")[number]))
+        harness.start_pod(manager, {"mtu": "large"}, objects.request("net", name))
+        (answer,) = await explained(harness, f"pod/{manager}")
         assert f'did you mean "{right}"?' in answer["text"]
 
         corrected = objects.device_class(name, spellings("pool", right)[number])
-        trial.api.update(trial.api.get("deviceclasses", name) | {"spec": corrected["spec"]})
-        text = (await trial.run("explain", f"pod/{manager}")).out
+        harness.api.update(harness.api.get("deviceclasses", name) | {"spec": corrected["spec"]})
+        text = (await harness.run("explain", f"pod/{manager}")).out
         assert re.search("1 (in use|full)", text.splitlines()[0])
         assert (f"{manager}-holder" in text, "must be" in text) == (True, False)
 
-        trial.delete_pod(f"{manager}-holder")
-        await trial.until(lambda pod=manager: trial.events(pod, "FailedPrepare"), "the node refuses it")
-        (answer,) = await explained(trial, f"pod/{manager}")
+        harness.delete_pod(f"{manager}-holder")
+        await harness.until(lambda pod=manager: harness.events(pod, "FailedPrepare"), "the node refuses it")
+        (answer,) = await explained(harness, f"pod/{manager}")
         assert "mtu: must be a whole number" in answer["text"]
 
-        trial.delete_pod(manager)
-        trial.start_pod(f"{manager}-new", PARAMETERS[manager], objects.request("net", name))
-        await trial.running(f"{manager}-new")
+        harness.delete_pod(manager)
+        harness.start_pod(f"{manager}-new", PARAMETERS[manager], objects.request("net", name))
+        await harness.running(f"{manager}-new")
 
 
 @pytest.mark.soak
 @pytest.mark.extended
-async def test_a_rejected_change_and_an_upgraded_package_are_reported_by_the_running_agent(make_trial):
-    trial = await make_trial(monitoring={"heartbeat": 3})
-    node = Node(trial)
+async def test_a_rejected_change_and_an_upgraded_package_are_reported_by_the_running_agent(make_harness):
+    harness = await make_harness(monitoring={"heartbeat": 3})
+    node = Node(harness)
     del node.sections["macvlan"], node.filters["macvlan"]
     await start(node)
-    (report,) = trial.api.list("nodereports")
+    (report,) = harness.api.list("nodereports")
     assert len(json.dumps(report["status"]["chain"], separators=(",", ":"))) < 4096
 
     node.set("macvlan", colour="red")
@@ -255,19 +255,21 @@ async def test_a_rejected_change_and_an_upgraded_package_are_reported_by_the_run
     node.install("modem")
     (metadata,) = node.site.glob("*/METADATA")
     metadata.write_text(metadata.read_text().replace("1.2.3", "2.0"))
-    ask_for(trial, "macvlan")
-    await trial.until(lambda: {"PackageChanged", "InvalidSettings"} <= reported(trial), "both are reported")
+    ask_for(harness, "macvlan")
+    await harness.until(lambda: {"PackageChanged", "InvalidSettings"} <= reported(harness), "both are reported")
 
-    assert {"macvlan.colour" in answer["text"] for answer in await explained(trial)} == {True}
-    shown = await trial.run("plugins", "--cluster")
+    assert {"macvlan.colour" in answer["text"] for answer in await explained(harness)} == {True}
+    shown = await harness.run("plugins", "--cluster")
     assert re.search(r"modem +dragoman-modem +1\.2\.3 +loaded +1: sandbox", shown.out)
     assert "dragoman-modem 1.2.3 (now 2.0)" in shown.err
 
     node.set("macvlan")
     node.save()
-    await trial.running("macvlan")
-    await trial.until(lambda: not trial.api.list("nodereports")[0]["status"]["chain"]["stops"], "the rejection is gone")
+    await harness.running("macvlan")
+    await harness.until(
+        lambda: not harness.api.list("nodereports")[0]["status"]["chain"]["stops"], "the rejection is gone"
+    )
 
 
-def reported(trial):
-    return {problem["reason"] for report in trial.api.list("nodereports") for problem in report["status"]["problems"]}
+def reported(harness):
+    return {problem["reason"] for report in harness.api.list("nodereports") for problem in report["status"]["problems"]}

@@ -6,8 +6,8 @@ import re
 import pytest
 
 from dragoman_testkit.sandbox.apiserver import ApiServer
+from tests.e2e.harness import holds
 from tests.e2e.setups.configs import controller, populate
-from tests.e2e.trial import holds
 
 
 async def test_a_restarted_controller_writes_nothing_even_while_nodes_cannot_be_listed(tmp_path):
@@ -36,13 +36,13 @@ async def test_a_node_config_that_the_api_refuses_is_reported_and_the_others_are
 
 
 @pytest.mark.variation
-async def test_a_controllers_section_fails_the_check_and_is_reported_but_rejects_nothing(make_trial, tmp_path):
-    trial = await make_trial()
+async def test_a_controllers_section_fails_the_check_and_is_reported_but_rejects_nothing(make_harness, tmp_path):
+    harness = await make_harness()
     sections = {"multus": {"namespaces": ["red"]}, "addressController": {"graceSeconds": "never"}, "endpoints": {}}
     spec = {"spec": {"deviceManagerConfigs": {"dummy": {"count": 7}}, "pluginConfigs": sections}}
     config = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "ClusterConfig", "metadata": {"name": "all"}, "spec": spec}
     (tmp_path / "all.json").write_text(json.dumps(config))
-    output = await trial.run("config", "check", str(tmp_path / "all.json"))
+    output = await harness.run("config", "check", str(tmp_path / "all.json"))
     assert output.code == 1
     assert re.findall(r"spec\.spec\.pluginConfigs\.(\w+): has no effect", str(output)) == [
         "addressController",
@@ -50,12 +50,12 @@ async def test_a_controllers_section_fails_the_check_and_is_reported_but_rejects
     ]
 
     def conditions():
-        status = trial.api.get("clusterconfigs", "all").get("status", {})
+        status = harness.api.get("clusterconfigs", "all").get("status", {})
         return {condition["type"]: condition for condition in status.get("conditions", ())}
 
-    trial.apply(config)
-    await trial.start()
-    async with controller(trial.api, tmp_path):
-        await trial.until(lambda: "has no effect here" in str(conditions().get("Healthy")), "the config reports it")
-        await trial.until(lambda: len(trial.published()) == 7, "its other settings apply")
+    harness.apply(config)
+    await harness.start()
+    async with controller(harness.api, tmp_path):
+        await harness.until(lambda: "has no effect here" in str(conditions().get("Healthy")), "the config reports it")
+        await harness.until(lambda: len(harness.published()) == 7, "its other settings apply")
     assert conditions()["Applied"]["status"] == "True"

@@ -7,8 +7,8 @@ import pytest
 
 from dragoman_testkit import objects
 from dragoman_testkit.waiting import eventually
+from tests.e2e.harness import UPLINK
 from tests.e2e.setups.configs import ATTRIBUTES, controller, fragment
-from tests.e2e.trial import UPLINK
 
 pytestmark = pytest.mark.variation
 
@@ -26,24 +26,24 @@ FILTERS = [
 ]
 
 
-def random_settings(rng, trial):
+def random_settings(rng, harness):
     names = rng.sample(["", "red", "blue"], rng.randint(0, 3))
     ifaces = [{"name": name, "parentIfName": UPLINK, "count": rng.randint(1, 2)} for name in sorted(names)]
     pools = zip(sorted(rng.sample("abc", rng.randint(0, 3))), rng.sample(FILTERS, 3), strict=False)
     return {
-        "deviceManagerConfigs": {"dummy": trial.dummies(rng.randint(0, 3)), "macvlan": {"ifaces": ifaces}},
+        "deviceManagerConfigs": {"dummy": harness.dummies(rng.randint(0, 3)), "macvlan": {"ifaces": ifaces}},
         "pools": [{"name": name, "filter": pool_filter} for name, pool_filter in pools],
     }
 
 
-def random_change(rng, trial):
+def random_change(rng, harness):
     """Return the arguments of the command, and the function that makes the change."""
-    file, api = trial.node.folder / "proposed.json", trial.api
-    settings = dict(rng.sample(list(random_settings(rng, trial).items()), rng.randint(1, 2)))
+    file, api = harness.node.folder / "proposed.json", harness.api
+    settings = dict(rng.sample(list(random_settings(rng, harness).items()), rng.randint(1, 2)))
     kind = rng.choice(["file", "file", "ClusterConfig", "ClusterConfig", "ConfigFragment"])
     if kind == "file":
-        file.write_text(json.dumps(trial.settings() | settings))
-        return [str(file)], lambda: trial.reload(**settings)
+        file.write_text(json.dumps(harness.settings() | settings))
+        return [str(file)], lambda: harness.reload(**settings)
     plural, body = f"{kind.lower()}s", fragment("extra", shared=False, count=rng.randint(1, 3))
     if kind == "ClusterConfig":
         selector = {"matchLabels": {"kubernetes.io/os": rng.choice(["linux", "linux", "linux", "windows"])}}
@@ -56,9 +56,9 @@ def random_change(rng, trial):
     return [str(file)], lambda: api.update(api.get(plural, "extra") | {"spec": body["spec"]})
 
 
-async def in_force(trial):
+async def in_force(harness):
     """Return the agent's values of the generated keys, by the paths that the command shows."""
-    values = (await trial.agent.ask("settings"))["values"]
+    values = (await harness.agent.ask("settings"))["values"]
     sections = values["deviceManagerConfigs"]
     return {
         "deviceManagerConfigs.dummy.count": sections["dummy"]["count"],
@@ -67,8 +67,8 @@ async def in_force(trial):
     }
 
 
-def pools_of_devices(trial):
-    return {name: device["attributes"]["pool"]["string"] for name, device in trial.published().items()}
+def pools_of_devices(harness):
+    return {name: device["attributes"]["pool"]["string"] for name, device in harness.published().items()}
 
 
 def final_pools(settings):
@@ -85,25 +85,25 @@ def final_pools(settings):
     return found
 
 
-async def reaches(trial, settings):
+async def reaches(harness, settings):
     async def has_them():
-        configs = [config["spec"] for config in trial.api.list("clusterconfigs")]
+        configs = [config["spec"] for config in harness.api.list("clusterconfigs")]
         selecting = [config["spec"] for config in configs if "linux" in config["nodeSelector"]["matchLabels"].values()]
-        is_written = selecting == [config["spec"] for config in trial.api.list("nodeconfigs")]
-        return is_written and await in_force(trial) == settings
+        is_written = selecting == [config["spec"] for config in harness.api.list("nodeconfigs")]
+        return is_written and await in_force(harness) == settings
 
     await eventually(has_them, f"the agent has {settings}")
-    await trial.until(lambda: pools_of_devices(trial) == final_pools(settings), "the devices are published")
+    await harness.until(lambda: pools_of_devices(harness) == final_pools(settings), "the devices are published")
 
 
-async def predict(trial, settings, arguments):
+async def predict(harness, settings, arguments):
     """Run the command on settled slices. Between new pools and the next scan, an agent may publish other devices."""
     while True:
-        await reaches(trial, settings)
-        versions, is_final = trial.slice_versions(), pools_of_devices(trial) == final_pools(settings)
-        output = await trial.run("config", "diff", "-o", "json", *arguments)
+        await reaches(harness, settings)
+        versions, is_final = harness.slice_versions(), pools_of_devices(harness) == final_pools(settings)
+        output = await harness.run("config", "diff", "-o", "json", *arguments)
         assert output.code in (0, 1), output.err
-        if is_final and trial.slice_versions() == versions:
+        if is_final and harness.slice_versions() == versions:
             return json.loads(output.out)
 
 
@@ -129,21 +129,21 @@ LONG = [pytest.param(seed, 15, marks=[pytest.mark.extended, pytest.mark.soak]) f
 
 
 @pytest.mark.parametrize(("seed", "steps"), [(1, 4), (2, 4), *LONG])
-async def test_the_node_does_what_was_predicted(make_trial, tmp_path, seed, steps):
-    rng, trial = random.Random(seed), await make_trial()
-    trial.configure(**random_settings(rng, trial))
-    trial.apply(*(objects.device_class(name, f'{ATTRIBUTES}.pool == "{pool}"') for name, pool in CLASSES.items()))
-    await trial.start()
-    settings = await in_force(trial)
-    async with controller(trial.api, tmp_path):
+async def test_the_node_does_what_was_predicted(make_harness, tmp_path, seed, steps):
+    rng, harness = random.Random(seed), await make_harness()
+    harness.configure(**random_settings(rng, harness))
+    harness.apply(*(objects.device_class(name, f'{ATTRIBUTES}.pool == "{pool}"') for name, pool in CLASSES.items()))
+    await harness.start()
+    settings = await in_force(harness)
+    async with controller(harness.api, tmp_path):
         for _ in range(steps):
             before = final_pools(settings)
-            arguments, make_change = random_change(rng, trial)
-            report = await predict(trial, settings, arguments)
+            arguments, make_change = random_change(rng, harness)
+            report = await predict(harness, settings, arguments)
             for change in (change for group in report["groups"] for change in group["settings"]):
                 assert settings.pop(change["path"], None) == change["before"]
                 if change["after"] is not None:
                     settings[change["path"]] = change["after"]
             make_change()
-            await reaches(trial, settings)
+            await reaches(harness, settings)
             check_consequences(report, before, final_pools(settings))

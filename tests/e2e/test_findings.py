@@ -7,8 +7,8 @@ import pytest
 
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
+from tests.e2e.harness import UPLINK
 from tests.e2e.setups.multus import SELECTOR, apply_converted, definition, pod
-from tests.e2e.trial import UPLINK
 
 pytestmark = pytest.mark.variation
 
@@ -22,33 +22,33 @@ LIMIT_REMOVED = {
 }
 
 
-async def test_a_copied_definition_is_a_note_until_two_pods_have_one_address(make_trial, tmp_path):
-    trial = await make_trial(api=ApiServer(extra=EXTRA_KINDS))
+async def test_a_copied_definition_is_a_note_until_two_pods_have_one_address(make_harness, tmp_path):
+    harness = await make_harness(api=ApiServer(extra=EXTRA_KINDS))
     networks = [definition(name, LAN, annotations={"own": "private"}) for name in ("blue", "green")]
     networks.append(definition("far", {"type": "macvlan", "master": UPLINK}, annotations={SELECTOR: "zone=far"}))
-    trial.apply(*networks, definition("overlay", {"type": "ovn-k8s-cni-overlay", "password": "private"}))
-    await trial.start()
-    apply_converted(trial, *networks, pod("blue"), pod("green"))
-    await trial.running("blue", "green")
-    await trial.attached("blue", "green")
+    harness.apply(*networks, definition("overlay", {"type": "ovn-k8s-cni-overlay", "password": "private"}))
+    await harness.start()
+    apply_converted(harness, *networks, pod("blue"), pod("green"))
+    await harness.running("blue", "green")
+    await harness.attached("blue", "green")
 
-    explained = await trial.run("explain", "pod", "green")
+    explained = await harness.run("explain", "pod", "green")
     first = explained.out.splitlines()[0]
     assert (explained.code, ADDRESS in first, "network default/blue" in first) == (0, True, True), explained
     assert "network default/green has a conflict" in explained.out
-    assert [each["state"] for each in await trial.show("addresses")] == ["Duplicate"] * 2
-    status = await trial.run("status", "--cluster")
+    assert [each["state"] for each in await harness.show("addresses")] == ["Duplicate"] * 2
+    status = await harness.run("status", "--cluster")
     assert (status.code, f"DuplicateAddress: address {ADDRESS} " in status.out) == (3, True), status
 
-    for each in trial.api.list("pods"):
+    for each in harness.api.list("pods"):
         subject = {key: each["metadata"][key] for key in ("namespace", "name", "uid")}
         head = {"apiVersion": "v1", "kind": "Event", "metadata": {"name": subject["name"]}}
-        trial.api.create(head | LIMIT_REMOVED | {"involvedObject": subject | {"kind": "Pod"}}, "default")
-    trial.delete_pod("green")
-    await trial.until(lambda: len(trial.api.list("resourceclaims")) == 1, "its claim is gone")
-    for pool in trial.api.list("addresspools"):
-        trial.api.update_status(pool | {"status": {"size": 1, "free": 0}})
-    status = await trial.show("status", "--cluster")
+        harness.api.create(head | LIMIT_REMOVED | {"involvedObject": subject | {"kind": "Pod"}}, "default")
+    harness.delete_pod("green")
+    await harness.until(lambda: len(harness.api.list("resourceclaims")) == 1, "its claim is gone")
+    for pool in harness.api.list("addresspools"):
+        harness.api.update_status(pool | {"status": {"size": 1, "free": 0}})
+    status = await harness.show("status", "--cluster")
     blue, far, green = status["networks"]
     assert (blue["name"], blue["links"] - blue["freeLinks"], blue["freeAddresses"]) == ("default/blue", 1, 0)
     assert (far["nodes"], far["freeLinks"], far["freeAddresses"]) == (0, 0, None)
@@ -57,9 +57,9 @@ async def test_a_copied_definition_is_a_note_until_two_pods_have_one_address(mak
     others = [each for each in status["notes"] if each not in of_far]
     assert ["has a conflict" in each for each in others[:2]] == [True, True]
     assert others[2:] == ["pod default/blue: no limit"]
-    assert json.loads((await trial.run("status", "-o", "json")).out)["networks"] == [blue, green]
+    assert json.loads((await harness.run("status", "-o", "json")).out)["networks"] == [blue, green]
 
-    await trial.run("gather", "--cluster", str(tmp_path / "bundle.tar.gz"))
+    await harness.run("gather", "--cluster", str(tmp_path / "bundle.tar.gz"))
     with tarfile.open(tmp_path / "bundle.tar.gz") as archive:
         files = {each.name.partition("/")[2]: archive.extractfile(each).read().decode() for each in archive}
     assert json.loads(files["errors.json"]) == {}
@@ -68,14 +68,14 @@ async def test_a_copied_definition_is_a_note_until_two_pods_have_one_address(mak
     assert f"{ADDRESS}/32" in files["addressblocks.json"]
     assert "addressreservations.json" in files
 
-    trial.apply(pod("far"))
-    await trial.running("far")
+    harness.apply(pod("far"))
+    await harness.running("far")
     for scope in ([], ["--cluster"]):
-        status = await trial.run("status", *scope)
+        status = await harness.run("status", *scope)
         assert (status.code, "PodWithoutNetworks: pod default/far: " in status.out) == (3, True), status
 
-    trial.api.faults.forbid("network-attachment-definitions")
-    status = await trial.run("status", "--cluster")
+    harness.api.faults.forbid("network-attachment-definitions")
+    status = await harness.run("status", "--cluster")
     assert (status.code, "you may not list network-attachment-definitions" in status.out) == (0, True), status
-    status = await trial.run("status")
-    assert f"run dragoman status {trial.node.name} on your workstation" in status.out, status
+    status = await harness.run("status")
+    assert f"run dragoman status {harness.node.name} on your workstation" in status.out, status

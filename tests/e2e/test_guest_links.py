@@ -8,8 +8,8 @@ import pytest
 from dragoman.status.monitoring import traffic
 from dragoman_testkit import netns, objects
 from dragoman_testkit._dhcp_server import Offer, serving
+from tests.e2e.harness import UPLINK
 from tests.e2e.setups.multus import KEY
-from tests.e2e.trial import UPLINK
 from tests.faults.signals import node_status
 from tests.support.iproute import ip
 from tests.support.kubevirt import Namespace, interface_of, take_link
@@ -26,8 +26,8 @@ PARAMETERS = {
 }
 
 
-async def with_bridge(make_trial):
-    node = await make_trial(deviceManagerConfigs={"bridge": {"bridges": [{"name": "br0"}]}})
+async def with_bridge(make_harness):
+    node = await make_harness(deviceManagerConfigs={"bridge": {"bridges": [{"name": "br0"}]}})
     ip("link add br0 up address 02:00:00:00:00:01 type bridge", f"link set {UPLINK} master br0")
     await node.start()
     return node
@@ -49,8 +49,8 @@ def ports():
     return {link["ifname"] for link in json.loads(ip("link show master br0", options=["-json"]))} - {UPLINK}
 
 
-async def test_it_is_no_difference_and_keeps_its_network_status_when_the_agent_restarts(make_trial):
-    node = await with_bridge(make_trial)
+async def test_it_is_no_difference_and_keeps_its_network_status_when_the_agent_restarts(make_harness):
+    node = await with_bridge(make_harness)
     pod = await start_launcher(node, PARAMETERS)
     default, lan = network_status(node)
     assert lan["gateway"] == ["192.0.2.1"]
@@ -67,8 +67,8 @@ async def test_it_is_no_difference_and_keeps_its_network_status_when_the_agent_r
     assert await node_status(node) == []
 
 
-async def test_its_loss_is_reported_until_the_pod_ends_and_nothing_is_restored(make_trial):
-    node = await with_bridge(make_trial)
+async def test_its_loss_is_reported_until_the_pod_ends_and_nothing_is_restored(make_harness):
+    node = await with_bridge(make_harness)
     take_link(await start_launcher(node, PARAMETERS), LINK)
     ip(f"link delete {ports().pop()}")
 
@@ -89,8 +89,8 @@ async def test_its_loss_is_reported_until_the_pod_ends_and_nothing_is_restored(m
     assert await node_status(node) == []
 
 
-async def test_its_lease_is_renewed_for_the_guest_and_neither_exchanged_nor_released(make_trial):
-    node = await with_bridge(make_trial)
+async def test_its_lease_is_renewed_for_the_guest_and_neither_exchanged_nor_released(make_harness):
+    node = await with_bridge(make_harness)
     ip("address add 192.0.2.1/24 dev br0")
 
     def reported_ips():

@@ -11,7 +11,7 @@ from dragoman_testkit import objects
 from dragoman_testkit.sandbox.pods import Hold
 from dragoman_testkit.sandbox.runtime import NriOptions
 from dragoman_testkit.waiting import eventually
-from tests.e2e.trial import MakeTrial, Trial, claimed_links, holds
+from tests.e2e.harness import Harness, MakeHarness, claimed_links, holds
 
 LONG_TIMEOUT = NriOptions(request_timeout=60.0)
 """A runtime that waits long enough for a new agent process to start."""
@@ -22,157 +22,157 @@ def own_sockets() -> dict[str, Any]:
     return {"podUid": str(uuid.uuid4())}
 
 
-async def test_a_rolling_update_fails_no_prepare_and_writes_no_slice(make_trial: MakeTrial) -> None:
-    trial = await make_trial(nri=LONG_TIMEOUT, **own_sockets())
-    trial.agent.forked = False  # what it publishes must not depend on its hash seed
-    slow = trial.script("slow")
-    await trial.start()
-    trial.start_pod("before", {"podIfName": "net1", "addresses": ["192.0.2.1/24"]})
-    await trial.running("before")
-    slices, mac = trial.slice_versions(), trial.pod_links("before")["net1"].mac
+async def test_a_rolling_update_fails_no_prepare_and_writes_no_slice(make_harness: MakeHarness) -> None:
+    harness = await make_harness(nri=LONG_TIMEOUT, **own_sockets())
+    harness.agent.forked = False  # what it publishes must not depend on its hash seed
+    slow = harness.script("slow")
+    await harness.start()
+    harness.start_pod("before", {"podIfName": "net1", "addresses": ["192.0.2.1/24"]})
+    await harness.running("before")
+    slices, mac = harness.slice_versions(), harness.pod_links("before")["net1"].mac
 
     slow.play(setup_device="block")
-    trial.start_pod("slow", request=objects.request(device_class_name="slow"))
+    harness.start_pod("slow", request=objects.request(device_class_name="slow"))
     await eventually(lambda: slow.calls("setup_device") == 1, "a prepare is in progress")
-    new = trial.another_agent("new", **own_sockets())
+    new = harness.another_agent("new", **own_sockets())
     taking = asyncio.create_task(new.start())
-    await eventually(lambda: is_draining(trial), "the old agent is asked to hand over")
+    await eventually(lambda: is_draining(harness), "the old agent is asked to hand over")
     for number in range(3):
-        trial.start_pod(f"during{number}")
+        harness.start_pod(f"during{number}")
     slow.play()
     await taking
     everyone = ("before", "slow", "during0", "during1", "during2")
-    await trial.running(*everyone)
-    assert [trial.events(name, "Failed") for name in everyone if name != "slow"] == [[], [], [], []]
-    assert trial.events("slow", "FailedPrepare") == []
-    assert trial.pod_links("before")["net1"].mac == mac
+    await harness.running(*everyone)
+    assert [harness.events(name, "Failed") for name in everyone if name != "slow"] == [[], [], [], []]
+    assert harness.events("slow", "FailedPrepare") == []
+    assert harness.pod_links("before")["net1"].mac == mac
 
-    assert await trial.agent.terminate() == 0
-    trial.delete_pod("before")
-    await trial.ended("before")
-    trial.start_pod("after")
-    await trial.running("after")
-    assert trial.events("after") == []
-    await trial.node.drain()
-    assert trial.slice_versions() == slices
+    assert await harness.agent.terminate() == 0
+    harness.delete_pod("before")
+    await harness.ended("before")
+    harness.start_pod("after")
+    await harness.running("after")
+    assert harness.events("after") == []
+    await harness.node.drain()
+    assert harness.slice_versions() == slices
     assert await new.terminate() == 0
 
 
-async def is_draining(trial: Trial) -> bool:
+async def is_draining(harness: Harness) -> bool:
     """Return whether the agent waits for its operations to end."""
-    return bool((await trial.agent.ask("status"))["state"] == "draining")
+    return bool((await harness.agent.ask("status"))["state"] == "draining")
 
 
 @pytest.mark.variation
-async def test_the_old_agent_takes_its_sockets_back_when_the_new_agent_is_killed(make_trial: MakeTrial) -> None:
-    trial = await make_trial()
-    slow = trial.script("slow")
-    await trial.start()
-    trial.start_pod("before")
-    await trial.running("before")
-    slices = trial.slice_versions()
+async def test_the_old_agent_takes_its_sockets_back_when_the_new_agent_is_killed(make_harness: MakeHarness) -> None:
+    harness = await make_harness()
+    slow = harness.script("slow")
+    await harness.start()
+    harness.start_pod("before")
+    await harness.running("before")
+    slices = harness.slice_versions()
 
     slow.play(recover_devices="block")
-    new = trial.another_agent("new")
+    new = harness.another_agent("new")
     await new.launch()
     await eventually(lambda: slow.calls("recover_devices") == 2, "the new agent recovers")
-    trial.start_pod("during")
+    harness.start_pod("during")
     await new.kill()
     slow.play()
-    await trial.running("during")
-    assert trial.events("during", "FailedPrepare") == []
-    status = await trial.agent.ready()
+    await harness.running("during")
+    assert harness.events("during", "FailedPrepare") == []
+    status = await harness.agent.ready()
     assert status["state"] == "active"
-    assert trial.slice_versions() == slices
-    await finds_new_devices(trial)
-    assert await trial.agent.terminate() == 0
+    assert harness.slice_versions() == slices
+    await finds_new_devices(harness)
+    assert await harness.agent.terminate() == 0
 
 
 @pytest.mark.variation
 async def test_a_handover_finishes_an_attach_and_a_pod_that_starts_meanwhile_has_its_device_first(
-    make_trial: MakeTrial,
+    make_harness: MakeHarness,
 ) -> None:
-    trial = await make_trial(nri=LONG_TIMEOUT, **own_sockets())
-    trial.node.pods.components.before_sandbox = hold = Hold()
-    slow = trial.script("slow")
-    await trial.start()
+    harness = await make_harness(nri=LONG_TIMEOUT, **own_sockets())
+    harness.node.pods.components.before_sandbox = hold = Hold()
+    slow = harness.script("slow")
+    await harness.start()
     hold.hold("during")
-    trial.start_pod("during")
+    harness.start_pod("during")
     await hold.arrived("during")
     slow.play(attach_device="block")
-    trial.start_pod("slow", request=objects.request(device_class_name="slow"))
+    harness.start_pod("slow", request=objects.request(device_class_name="slow"))
     await eventually(lambda: slow.calls("attach_device") == 1, "an attach is in progress")
-    taking = asyncio.create_task(trial.another_agent("new", **own_sockets()).start())
-    await eventually(lambda: is_draining(trial), "the old agent is asked to hand over")
+    taking = asyncio.create_task(harness.another_agent("new", **own_sockets()).start())
+    await eventually(lambda: is_draining(harness), "the old agent is asked to hand over")
 
     slow.play(recover_devices="block")
     await eventually(lambda: slow.calls("recover_devices") == 2, "the new agent recovers")
-    (sandbox,) = trial.node.runtime.sandboxes.values()  # the kubelet may not know it yet
+    (sandbox,) = harness.node.runtime.sandboxes.values()  # the kubelet may not know it yet
     assert len(claimed_links(sandbox.netns_path)) == 1
     hold.release("during")
-    await eventually(lambda: trial.node.runtime.nri.waits, "the runtime has reported the pod to the agent")
-    assert trial.events("during") == []
+    await eventually(lambda: harness.node.runtime.nri.waits, "the runtime has reported the pod to the agent")
+    assert harness.events("during") == []
 
     slow.play()
     await taking
-    await trial.running("slow", "during")
+    await harness.running("slow", "during")
     # On a busy machine the new agent can miss the second that it has to answer for a container.
-    assert [event for event in trial.events("during") if "have handed over" not in event] == []
+    assert [event for event in harness.events("during") if "have handed over" not in event] == []
     assert (slow.calls("attach_device"), slow.calls("detach_device")) == (1, 0)
-    await trial.clean()
+    await harness.clean()
 
 
-async def finds_new_devices(trial: Trial) -> None:
+async def finds_new_devices(harness: Harness) -> None:
     """Check that the agent, active again, scans and publishes, and repairs what others do to its slices."""
-    trial.reload(deviceManagerConfigs=trial.with_dummies(6))
-    await trial.until(lambda: "dummy5" in trial.published(), "new devices are published")
-    gone = trial.slices()[0]["metadata"]["name"]
-    trial.api.delete("resourceslices", gone)
-    await trial.until(lambda: "dummy5" in trial.published(), "the slice is back")
+    harness.reload(deviceManagerConfigs=harness.with_dummies(6))
+    await harness.until(lambda: "dummy5" in harness.published(), "new devices are published")
+    gone = harness.slices()[0]["metadata"]["name"]
+    harness.api.delete("resourceslices", gone)
+    await harness.until(lambda: "dummy5" in harness.published(), "the slice is back")
 
 
 @pytest.mark.variation
-async def test_agents_with_the_same_sockets_do_not_fight_over_them(make_trial: MakeTrial) -> None:
-    trial = await make_trial()
-    await trial.start()
-    trial.start_pod("before")
-    await trial.running("before")
-    slices = trial.slice_versions()
-    new = trial.another_agent("new")
+async def test_agents_with_the_same_sockets_do_not_fight_over_them(make_harness: MakeHarness) -> None:
+    harness = await make_harness()
+    await harness.start()
+    harness.start_pod("before")
+    await harness.running("before")
+    slices = harness.slice_versions()
+    new = harness.another_agent("new")
     await new.start()
-    sockets = inodes(trial)
-    trial.start_pod("during")
-    await trial.running("during")
+    sockets = inodes(harness)
+    harness.start_pod("during")
+    await harness.running("during")
     # Longer than the old agent takes to see that its sockets are not there.
-    await holds(lambda: inodes(trial) == sockets, "the new agent's sockets stay", 1.5)
-    assert await trial.agent.terminate() == 0
-    assert inodes(trial) == sockets
-    trial.start_pod("after")
-    await trial.running("after")
-    await trial.node.drain()
-    assert trial.slice_versions() == slices
+    await holds(lambda: inodes(harness) == sockets, "the new agent's sockets stay", 1.5)
+    assert await harness.agent.terminate() == 0
+    assert inodes(harness) == sockets
+    harness.start_pod("after")
+    await harness.running("after")
+    await harness.node.drain()
+    assert harness.slice_versions() == slices
 
 
 @pytest.mark.variation
-async def test_agents_are_not_active_together_after_the_state_folder_was_wiped(make_trial: MakeTrial) -> None:
-    trial = await make_trial()
-    await trial.start()
-    trial.start_pod("before", {"podIfName": "net1"})
-    await trial.running("before")
-    for path in filter(Path.is_file, trial.node.state_dir.iterdir()):
+async def test_agents_are_not_active_together_after_the_state_folder_was_wiped(make_harness: MakeHarness) -> None:
+    harness = await make_harness()
+    await harness.start()
+    harness.start_pod("before", {"podIfName": "net1"})
+    await harness.running("before")
+    for path in filter(Path.is_file, harness.node.state_dir.iterdir()):
         path.unlink()  # the lock too; metadata of plugins is mounted into containers and stays
-    new = trial.another_agent("new")
+    new = harness.another_agent("new")
     await new.start()
-    trial.start_pod("during")
-    await trial.running("during")
+    harness.start_pod("during")
+    await harness.running("during")
     # Only an agent that handed over is found at the control socket when the other one is gone.
     await new.kill()
-    status = await trial.agent.ready()
+    status = await harness.agent.ready()
     assert status["state"] == "active"
-    assert "net1" in trial.pod_links("before")
-    assert await trial.agent.terminate() == 0
+    assert "net1" in harness.pod_links("before")
+    assert await harness.agent.terminate() == 0
 
 
-def inodes(trial: Trial) -> dict[Path, int]:
+def inodes(harness: Harness) -> dict[Path, int]:
     """Return the sockets that the kubelet sees."""
-    return {path: path.stat().st_ino for path in trial.node.kubelet.root.rglob("*.sock") if path.name[0] != "."}
+    return {path: path.stat().st_ino for path in harness.node.kubelet.root.rglob("*.sock") if path.name[0] != "."}

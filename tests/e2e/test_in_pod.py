@@ -34,21 +34,21 @@ def plug(nic, peer):
 
 
 @contextmanager
-def inside(trial):
-    with netns.opened(str(trial.node.pods.netns("app"))) as handle, netns.entered(handle):
+def inside(harness):
+    with netns.opened(str(harness.node.pods.netns("app"))) as handle, netns.entered(handle):
         yield
 
 
-def ports(trial):
-    with inside(trial), Netlink() as netlink:
+def ports(harness):
+    with inside(harness), Netlink() as netlink:
         bridge = netlink.link("br0")
         return {link.name for link in netlink.links() if bridge and link.master == bridge.index}
 
 
-async def reaches(trial, nic, peer):
+async def reaches(harness, nic, peer):
     with peer.entered():
         server = socket.socket(type=socket.SOCK_DGRAM | socket.SOCK_NONBLOCK)
-    with inside(trial):
+    with inside(harness):
         client = socket.socket(type=socket.SOCK_DGRAM)
 
     def has_arrived():
@@ -61,61 +61,67 @@ async def reaches(trial, nic, peer):
         await eventually(has_arrived, f"a packet from the bridge's address leaves through {nic}")
 
 
-async def start(make_trial):
-    trial = await make_trial(deviceManagerConfigs={"netdev": {"selectors": [{"ifNames": list(NICS)}]}, "podBridge": {}})
-    thirdparty.install(site := trial.node.folder / "site", "podbridge", "from tests.e2e.pod_bridge import plugin\n")
-    trial.environ.update(thirdparty.path(site))
-    trial.apply(objects.device_class("bridge", objects.manager_is("pod-bridge")))
+async def start(make_harness):
+    harness = await make_harness(
+        deviceManagerConfigs={"netdev": {"selectors": [{"ifNames": list(NICS)}]}, "podBridge": {}}
+    )
+    thirdparty.install(site := harness.node.folder / "site", "podbridge", "from tests.e2e.pod_bridge import plugin\n")
+    harness.environ.update(thirdparty.path(site))
+    harness.apply(objects.device_class("bridge", objects.manager_is("pod-bridge")))
     for nic in NICS:
-        trial.apply(objects.device_class(nic, f'device.attributes["{objects.DRIVER}"].?ifName.orValue("") == "{nic}"'))
-    return trial
+        harness.apply(
+            objects.device_class(nic, f'device.attributes["{objects.DRIVER}"].?ifName.orValue("") == "{nic}"')
+        )
+    return harness
 
 
-async def test_a_bridge_waits_for_its_ports_gets_lost_ones_back_and_returns_them_as_they_were(make_trial):
-    trial = await start(make_trial)
+async def test_a_bridge_waits_for_its_ports_gets_lost_ones_back_and_returns_them_as_they_were(make_harness):
+    harness = await start(make_harness)
     with machine() as one, machine() as two:
         plug("eth1", one)
         plug("eth2", two)
         sh("ip link set eth1 up; ip link set eth2 up")
         before = without_index(host_links())
-        await trial.start()
+        await harness.start()
 
         # The attach of eth2 fails until the pod has the source address of this route.
         stuck = {"routes": [{"destination": "10.9.0.0/16", "source": "198.51.100.9"}]}
         requests = [objects.request(name, name) for name in ("bridge", *NICS)]
         spec = objects.devices(requests, [objects.config(BRIDGE, "bridge"), objects.config(stuck, "eth2")])
-        trial.apply(objects.template("app", spec), objects.pod("app", templates={"nic": "app"}))
-        await trial.until(lambda: "waits for its port, device nic-eth2" in str(trial.events("app")), "the pod says why")
-        await trial.until(lambda: bool(trial.waits("app")), "the container is refused")
-        assert "br0" not in trial.pod_links("app")
-        with inside(trial):
+        harness.apply(objects.template("app", spec), objects.pod("app", templates={"nic": "app"}))
+        await harness.until(
+            lambda: "waits for its port, device nic-eth2" in str(harness.events("app")), "the pod says why"
+        )
+        await harness.until(lambda: bool(harness.waits("app")), "the container is refused")
+        assert "br0" not in harness.pod_links("app")
+        with inside(harness):
             sh("ip link set lo up; ip address add 198.51.100.9/32 dev lo")
-        await trial.running("app")
-        await reaches(trial, "eth1", one)
-        await reaches(trial, "eth2", two)
-        with inside(trial):
+        await harness.running("app")
+        await reaches(harness, "eth1", one)
+        await reaches(harness, "eth2", two)
+        with inside(harness):
             index = socket.if_nametoindex("br0")
 
-        with inside(trial):
+        with inside(harness):
             sh("ip link delete eth1")
-        await trial.until(lambda: trial.events("app", "DeviceLost"), "the loss is reported")
-        await reaches(trial, "eth2", two)
-        await trial.agent.kill()
+        await harness.until(lambda: harness.events("app", "DeviceLost"), "the loss is reported")
+        await reaches(harness, "eth2", two)
+        await harness.agent.kill()
         plug("eth1", one)
         sh("ip link set eth1 up")
-        await trial.start()
-        await eventually(lambda: ports(trial) == set(NICS), "the port rejoins")
-        await reaches(trial, "eth1", one)
+        await harness.start()
+        await eventually(lambda: ports(harness) == set(NICS), "the port rejoins")
+        await reaches(harness, "eth1", one)
 
-        with inside(trial):
+        with inside(harness):
             assert socket.if_nametoindex("br0") == index
             sh("ip link delete br0")
-        await eventually(lambda: ports(trial) == set(NICS), "the bridge is created again")
-        await reaches(trial, "eth2", two)
+        await eventually(lambda: ports(harness) == set(NICS), "the bridge is created again")
+        await reaches(harness, "eth2", two)
 
-        trial.delete_pod("app")
-        await trial.ended("app")
-        await trial.node.drain()
-        assert await trial.agent.ask("allocations") == []
+        harness.delete_pod("app")
+        await harness.ended("app")
+        await harness.node.drain()
+        assert await harness.agent.ask("allocations") == []
         after = without_index(host_links())
         assert [after[nic] for nic in NICS] == [before[nic] for nic in NICS]

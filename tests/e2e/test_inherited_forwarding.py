@@ -27,23 +27,23 @@ def sysctl(netns, *command):
     return subprocess.check_output(["nsenter", f"--net={netns}", "sh", "-c", *command], text=True).strip()
 
 
-async def test_a_link_forwards_only_on_request(make_trial):
-    trial = await make_trial(deviceManagerConfigs={"dummy": {"count": len(CASES), "linkKind": "veth"}})
+async def test_a_link_forwards_only_on_request(make_harness):
+    harness = await make_harness(deviceManagerConfigs={"dummy": {"count": len(CASES), "linkKind": "veth"}})
     # The kernel copies the value from the machine's first namespace, which a test must not change.
-    trial.node.runtime.chained_plugin = lambda netns, _: sysctl(netns, "echo 1 > /proc/sys/net/ipv4/ip_forward")
-    await trial.start()
+    harness.node.runtime.chained_plugin = lambda netns, _: sysctl(netns, "echo 1 > /proc/sys/net/ipv4/ip_forward")
+    await harness.start()
     for name, (parameters, of_pod, of_container, _) in CASES.items():
         pod = objects.pod(name, templates={"nic": name})
         pod["spec"]["securityContext"] = of_pod
         pod["spec"]["containers"][0]["securityContext"] = of_container
         device_class = objects.device_class(name, objects.manager_is("dummy"), {"podIfName": "net1", **parameters})
-        trial.apply(device_class, objects.template(name, objects.devices([objects.request("net", name)])), pod)
+        harness.apply(device_class, objects.template(name, objects.devices([objects.request("net", name)])), pod)
 
     def forwards(pod, link):
-        return sysctl(trial.node.pods.netns(pod), f"cat /proc/sys/net/ipv4/conf/{link}/forwarding") == "1"
+        return sysctl(harness.node.pods.netns(pod), f"cat /proc/sys/net/ipv4/conf/{link}/forwarding") == "1"
 
     for name in CASES:
-        await trial.running(name)
+        await harness.running(name)
     assert {name: forwards(name, "net1") for name in CASES} == {name: case[-1] for name, case in CASES.items()}
     assert forwards("plain", "default"), "the pod's other links stay as they are"
 
@@ -63,33 +63,33 @@ IPV6_CASES = {
 }
 
 
-async def test_a_new_sandbox_forwards_ipv6_only_on_request(make_trial):
-    trial = await make_trial(deviceManagerConfigs={"dummy": {"count": 16, "linkKind": "veth"}})
+async def test_a_new_sandbox_forwards_ipv6_only_on_request(make_harness):
+    harness = await make_harness(deviceManagerConfigs={"dummy": {"count": 16, "linkKind": "veth"}})
     # As on k3s, whose pods inherit the node's IPv6 sysctls too.
     inherit = f"echo 1 > {IPV6_SWITCH}; echo 1 > /proc/sys/net/ipv4/ip_forward"
-    trial.node.runtime.chained_plugin = lambda netns, _: sysctl(netns, inherit)
-    await trial.start()
+    harness.node.runtime.chained_plugin = lambda netns, _: sysctl(netns, inherit)
+    await harness.start()
     for name, (claims, of_pod, of_container, _) in IPV6_CASES.items():
         templates = {f"net{number}": f"{name}-{number}" for number in range(len(claims))}
         for (link, template), parameters in zip(templates.items(), claims, strict=True):
             device_class = objects.device_class(
                 template, objects.manager_is("dummy"), {"podIfName": link, **parameters}
             )
-            trial.apply(device_class, objects.template(template, objects.devices([objects.request("net", template)])))
+            harness.apply(device_class, objects.template(template, objects.devices([objects.request("net", template)])))
         pod = objects.pod(name, templates=templates)
         pod["spec"]["securityContext"] = of_pod
         pod["spec"]["containers"][0]["securityContext"] = of_container
-        trial.apply(pod)
+        harness.apply(pod)
 
     def is_on(pod, path=IPV6_SWITCH):
-        return sysctl(trial.node.pods.netns(pod), f"cat {path}") == "1"
+        return sysctl(harness.node.pods.netns(pod), f"cat {path}") == "1"
 
-    await trial.running(*IPV6_CASES)
+    await harness.running(*IPV6_CASES)
     assert {name: is_on(name) for name in IPV6_CASES} == {name: case[-1] for name, case in IPV6_CASES.items()}
     assert not is_on("pod-sysctl", "/proc/sys/net/ipv4/conf/net0/forwarding"), "IPv6 makes no exception for IPv4"
 
-    sysctl(trial.node.pods.netns("plain"), f"echo 1 > {IPV6_SWITCH}; ip link delete net0; ip link delete net1")
-    await trial.until(lambda: len(trial.events("plain", "DeviceLost")) == 2, "the links are lost")
-    await eventually(lambda: len(trial.pod_links("plain")) == 2 and trial.guards_of("plain"), "the links return")
+    sysctl(harness.node.pods.netns("plain"), f"echo 1 > {IPV6_SWITCH}; ip link delete net0; ip link delete net1")
+    await harness.until(lambda: len(harness.events("plain", "DeviceLost")) == 2, "the links are lost")
+    await eventually(lambda: len(harness.pod_links("plain")) == 2 and harness.guards_of("plain"), "the links return")
     assert is_on("plain"), "a running sandbox stays as it is"
     assert not is_on("plain", "/proc/sys/net/ipv4/conf/net0/forwarding")

@@ -21,26 +21,26 @@ def add_host_address_and_router():
     subprocess.run(["ip", "-batch", "-"], input="\n".join(commands), text=True, check=True)
 
 
-async def test_a_pod_gets_the_one_address_that_nothing_else_has(make_trial):
-    trial = await make_trial(pluginConfigs={"addressPools": {"waitSeconds": 0}})
+async def test_a_pod_gets_the_one_address_that_nothing_else_has(make_harness):
+    harness = await make_harness(pluginConfigs={"addressPools": {"waitSeconds": 0}})
     add_host_address_and_router()
-    trial.apply(*(address_pool(name, "192.0.2.0/29", network=name) for name in ("lan", "other")))
-    await trial.start()
+    harness.apply(*(address_pool(name, "192.0.2.0/29", network=name) for name in ("lan", "other")))
+    await harness.start()
     routes = [{"destination": "198.51.100.0/24", "gateway": "192.0.2.4"}]
-    trial.start_pod("static", {"addresses": ["192.0.2.3/29"], "routes": routes})
-    await trial.running("static")
+    harness.start_pod("static", {"addresses": ["192.0.2.3/29"], "routes": routes})
+    await harness.running("static")
 
     own = {"addresses": ["192.0.2.5/29"]}
-    trial.start_pod("first", POOLED | own)
-    await trial.running("first")
+    harness.start_pod("first", POOLED | own)
+    await harness.running("first")
     # The address from a pool is taken on that pool's network only.
-    trial.start_pod("second", POOLED | {"addressFrom": {"pool": "other"}})
-    await trial.running("second")
+    harness.start_pod("second", POOLED | {"addressFrom": {"pool": "other"}})
+    await harness.running("second")
 
-    assert {"192.0.2.5/29", "192.0.2.6/29"} <= set(trial.pod_links("first")["net1"].addresses)
-    assert "192.0.2.6/29" in trial.pod_links("second")["net1"].addresses
-    trial.start_pod("third", POOLED)
-    await trial.until(lambda: "is exhausted" in str(trial.events("third")), "the third pod finds no address")
-    await trial.attached("first", "second")
-    holders = await trial.show("addresses", "192.0.2.6")
+    assert {"192.0.2.5/29", "192.0.2.6/29"} <= set(harness.pod_links("first")["net1"].addresses)
+    assert "192.0.2.6/29" in harness.pod_links("second")["net1"].addresses
+    harness.start_pod("third", POOLED)
+    await harness.until(lambda: "is exhausted" in str(harness.events("third")), "the third pod finds no address")
+    await harness.attached("first", "second")
+    holders = await harness.show("addresses", "192.0.2.6")
     assert [(each["network"], each["pod"]) for each in holders] == [("lan", "first"), ("other", "second")]

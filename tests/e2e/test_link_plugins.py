@@ -11,9 +11,9 @@ from dragoman_testkit import objects
 from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.waiting import eventually
 from tests.e2e import thirdparty
+from tests.e2e.harness import UPLINK
 from tests.e2e.setups.containers import unlisted_containers
 from tests.e2e.setups.pod_network import inside
-from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
 from tests.support.iproute import ip
 
@@ -45,19 +45,19 @@ plugin = LinkPlugin(type="witness", settings_key="witness", create=Witness, orde
 @pytest_asyncio.fixture(loop_scope="session", scope="module")
 async def node():
     async with workplace() as make:
-        trial = await make(deviceManagerConfigs={"netdev": {"selectors": [{"ifNames": ["eth1"]}]}})
+        harness = await make(deviceManagerConfigs={"netdev": {"selectors": [{"ifNames": ["eth1"]}]}})
         with Netlink() as host:
             host.add_link("eth1", "veth", peer="wire1", group=5)
             for name in ("eth1", "wire1"):
                 host.set_link(host.link(name).index, up=True)
-        trial.offer_uplink()
-        trial.apply(objects.device_class("nic", objects.manager_is("netdev")))
-        trial.apply(objects.device_class("strict", objects.manager_is("macvlan"), LOCKED))
-        thirdparty.install_link_group(site := trial.node.folder / "site")
+        harness.offer_uplink()
+        harness.apply(objects.device_class("nic", objects.manager_is("netdev")))
+        harness.apply(objects.device_class("strict", objects.manager_is("macvlan"), LOCKED))
+        thirdparty.install_link_group(site := harness.node.folder / "site")
         thirdparty.install(site, "witness", WITNESS)
-        trial.environ.update(thirdparty.path(site))
-        await trial.start()
-        yield trial
+        harness.environ.update(thirdparty.path(site))
+        await harness.start()
+        yield harness
 
 
 async def test_the_tutorials_pod_gets_its_group_on_macvlan_and_a_change_is_repaired(node):
@@ -163,33 +163,33 @@ plugin = LinkPlugin(type="doorman", settings_key="doorman", create=Doorman)
 
 
 @pytest.mark.variation
-async def test_a_plugin_that_refuses_new_links_lets_that_of_a_running_pod_return(make_trial):
-    trial = await make_trial()
-    trial.offer_uplink()
-    thirdparty.install(site := trial.node.folder / "site", "doorman", DOORMAN)
-    trial.environ.update(thirdparty.path(site))
-    await trial.start()
+async def test_a_plugin_that_refuses_new_links_lets_that_of_a_running_pod_return(make_harness):
+    harness = await make_harness()
+    harness.offer_uplink()
+    thirdparty.install(site := harness.node.folder / "site", "doorman", DOORMAN)
+    harness.environ.update(thirdparty.path(site))
+    await harness.start()
     parameters = {"podIfName": "net1", "linkPlugins": {"doorman": {}}}
-    trial.start_pod("old", parameters, objects.request(device_class_name="uplink"))
-    await trial.running("old")
+    harness.start_pod("old", parameters, objects.request(device_class_name="uplink"))
+    await harness.running("old")
 
-    (trial.node.state_dir / "plugins/closed").touch()
-    trial.start_pod("new", parameters, objects.request(device_class_name="uplink"))
-    await trial.until(lambda: "no new links" in str(trial.events("new")), "the new pod waits")
-    with inside(trial, "old") as pod:
+    (harness.node.state_dir / "plugins/closed").touch()
+    harness.start_pod("new", parameters, objects.request(device_class_name="uplink"))
+    await harness.until(lambda: "no new links" in str(harness.events("new")), "the new pod waits")
+    with inside(harness, "old") as pod:
         pod.delete_link(pod.link("net1").index)
         await eventually(lambda: pod.link("net1"), "the running pod has its link again")
 
     # A container that does not use the claim can start while the agent is down. It does not make the pod an old one.
-    await trial.agent.kill()
-    await trial.node.runtime.create_container(trial.node.pods.sandbox("new"), "sidecar")
+    await harness.agent.kill()
+    await harness.node.runtime.create_container(harness.node.pods.sandbox("new"), "sidecar")
     ip(f"link delete {UPLINK}")
-    await trial.agent.start()
-    await eventually(lambda: not trial.guards(), "the agent has noticed the loss")
-    await trial.agent.kill()
+    await harness.agent.start()
+    await eventually(lambda: not harness.guards(), "the agent has noticed the loss")
+    await harness.agent.kill()
     kernel.create_uplinks([UPLINK])
-    with unlisted_containers(trial, "old"):
-        await trial.start()
-        await eventually(lambda: "net1" in trial.pod_links("old"), "the link returns after a restart")
-    await eventually(lambda: "no new links" in trial.agent.log.read_text().rpartition("is detached")[2], "it refuses")
-    assert trial.pod_links("new") == {}
+    with unlisted_containers(harness, "old"):
+        await harness.start()
+        await eventually(lambda: "net1" in harness.pod_links("old"), "the link returns after a restart")
+    await eventually(lambda: "no new links" in harness.agent.log.read_text().rpartition("is detached")[2], "it refuses")
+    assert harness.pod_links("new") == {}

@@ -9,7 +9,7 @@ import pytest
 
 from dragoman_testkit import objects
 from dragoman_testkit.waiting import eventually
-from tests.e2e.trial import UPLINK
+from tests.e2e.harness import UPLINK
 from tests.objects.addresses import address_pool
 from tests.support.kubevirt import Namespace, take_link
 
@@ -39,68 +39,68 @@ def answers(address):
     return True
 
 
-async def start(trial, name):
-    trial.start_pod(name, request=objects.request("net", "guests"))
-    await trial.running(name)
-    return trial.node.pods.netns(name)
+async def start(harness, name):
+    harness.start_pod(name, request=objects.request("net", "guests"))
+    await harness.running(name)
+    return harness.node.pods.netns(name)
 
 
-async def with_source(make_trial):
-    trial = await make_trial(deviceManagerConfigs={"bridge": {"bridges": [{"name": "br0"}]}})
+async def with_source(make_harness):
+    harness = await make_harness(deviceManagerConfigs={"bridge": {"bridges": [{"name": "br0"}]}})
     sh(f"ip link add br0 up address 02:00:00:00:00:01 type bridge mcast_snooping 0; ip link set {UPLINK} master br0")
     sh("ip address add 192.0.2.1/24 dev br0; ip address add 2001:db8::1/64 dev br0 nodad")
-    await trial.start()
+    await harness.start()
     parameters = {"podIfName": "net1", "mac": MAC, "addressFrom": {"pool": "lan"}, "ipamClaim": {"name": "web"}}
     head = {"apiVersion": "k8s.cni.cncf.io/v1alpha1", "kind": "IPAMClaim"}
-    trial.apply(
+    harness.apply(
         address_pool("lan", "192.0.2.0/24", "2001:db8::/64"),
         head | {"metadata": {"name": "web", "namespace": "default"}, "spec": {"network": "lan"}},
         objects.device_class("guests", objects.manager_is("bridge"), parameters | {"requestedAddresses": [*ADDRESSES]}),
     )
-    await start(trial, "source")
-    return trial
+    await start(harness, "source")
+    return harness
 
 
-async def test_the_targets_kernel_sends_nothing_until_the_source_has_ended(make_trial):
-    trial = await with_source(make_trial)
-    target = await start(trial, "target")
+async def test_the_targets_kernel_sends_nothing_until_the_source_has_ended(make_harness):
+    harness = await with_source(make_harness)
+    target = await start(harness, "target")
     await eventually(lambda: all(map(answers, ADDRESSES)), "the source answers")
     shown = sh("ip address show net1 up", target)
     assert [each for each in (MAC, *ADDRESSES) if each not in shown] == []
     assert sent(target) == 0
 
-    await trial.agent.kill()
-    await trial.start()
-    trial.delete_pod("source")
-    await trial.ended("source")
+    await harness.agent.kill()
+    await harness.start()
+    harness.delete_pod("source")
+    await harness.ended("source")
     await eventually(lambda: all(map(answers, ADDRESSES)), "the target answers")
     assert "dragoman-mute" not in sh("nft list tables", target)
 
 
 @pytest.mark.soak
-async def test_a_guest_behind_the_targets_bridge_is_reached_while_the_source_still_runs(make_trial):
-    trial = await with_source(make_trial)
-    target = await start(trial, "target")
-    sh("ip link set net1 down", trial.node.pods.netns("source"))
-    trial.apply(objects.pod("guest"))
-    await trial.running("guest")
-    take_link(Namespace(target), "net1").start_guest(Namespace(trial.node.pods.netns("guest")))
+async def test_a_guest_behind_the_targets_bridge_is_reached_while_the_source_still_runs(make_harness):
+    harness = await with_source(make_harness)
+    target = await start(harness, "target")
+    sh("ip link set net1 down", harness.node.pods.netns("source"))
+    harness.apply(objects.pod("guest"))
+    await harness.running("guest")
+    take_link(Namespace(target), "net1").start_guest(Namespace(harness.node.pods.netns("guest")))
     await eventually(lambda: answers(ADDRESSES[0]), "the guest answers")
     assert "dragoman-mute" in sh("nft list tables", target)
 
 
 @pytest.mark.soak
-async def test_a_link_that_cannot_be_muted_is_attached_with_a_warning(make_trial):
-    trial = await with_source(make_trial)
-    target = await start(trial, "target")
+async def test_a_link_that_cannot_be_muted_is_attached_with_a_warning(make_harness):
+    harness = await with_source(make_harness)
+    target = await start(harness, "target")
     table = sh("nft list tables arp", target).strip()
     owner = await asyncio.create_subprocess_exec("nsenter", f"--net={target}", "nft", "-i", stdin=subprocess.PIPE)
     try:
         owner.stdin.write(f"delete {table}\nadd {table} {{ flags owner; }}\n".encode())
         await eventually(lambda: "owner" in sh("nft list ruleset", target), "another program owns the table")
         sh("ip link delete net1", target)
-        await trial.until(lambda: trial.events("target", "LinkNotMuted"), "the pod is warned")
-        await eventually(lambda: "net1" in trial.pod_links("target"), "the link is back")
+        await harness.until(lambda: harness.events("target", "LinkNotMuted"), "the pod is warned")
+        await eventually(lambda: "net1" in harness.pod_links("target"), "the link is back")
     finally:
         owner.stdin.close()
         await owner.wait()

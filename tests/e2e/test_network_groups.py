@@ -10,9 +10,9 @@ import yaml
 from dragoman_network.translate import translate
 from dragoman_testkit.objects import DRIVER
 from dragoman_testkit.sandbox import kernel
+from tests.e2e.harness import UPLINK
 from tests.e2e.setups.boots import new_boot
 from tests.e2e.setups.terminal import terminal
-from tests.e2e.trial import UPLINK
 
 pytestmark = [pytest.mark.kernel, pytest.mark.variation]
 
@@ -108,23 +108,23 @@ def test_a_pod_gets_the_subnet_of_its_rack_and_routes_to_the_others(node):
     assert "10.20.3.0/24 via 10.20.2.1)" in node.explain("pod/in-c", "addresspools")
 
 
-async def test_a_pod_keeps_its_link_and_address_through_a_relabelling_and_a_reboot(make_trial):
+async def test_a_pod_keeps_its_link_and_address_through_a_relabelling_and_a_reboot(make_harness):
     groups = [{"values": ["b"], "parent": "uplink1", "ranges": ["10.2.0.0/24"]}]
     spec = {"type": "macvlan", "parent": UPLINK, "ranges": ["10.1.0.0/24"], "groupBy": "rack", "groups": groups}
     network = translate({"metadata": {"name": "lan"}, "spec": spec}, DRIVER)
-    trial = await make_trial()
+    harness = await make_harness()
     kernel.create_uplinks(["uplink1"])
-    trial.apply(*network.objects)
-    await trial.start()
-    trial.apply(pod("old", "lan"))
-    await trial.running("old")
-    before = trial.pod_links("old")["lan"]
+    harness.apply(*network.objects)
+    await harness.start()
+    harness.apply(pod("old", "lan"))
+    await harness.running("old")
+    before = harness.pod_links("old")["lan"]
 
-    (body,) = trial.api.list("nodes")
-    trial.api.update(body | {"metadata": body["metadata"] | {"labels": {"rack": "b"}}})
-    await trial.until(lambda: network.entries[-1] in str(trial.published()), "the node offers its group's parent")
-    async with trial.node.powered_off():
-        new_boot(trial)
-    await trial.start()
-    await trial.until(lambda: "running" in trial.container("old"), "the pod runs again")
-    assert trial.pod_links("old")["lan"].addresses == before.addresses
+    (body,) = harness.api.list("nodes")
+    harness.api.update(body | {"metadata": body["metadata"] | {"labels": {"rack": "b"}}})
+    await harness.until(lambda: network.entries[-1] in str(harness.published()), "the node offers its group's parent")
+    async with harness.node.powered_off():
+        new_boot(harness)
+    await harness.start()
+    await harness.until(lambda: "running" in harness.container("old"), "the pod runs again")
+    assert harness.pod_links("old")["lan"].addresses == before.addresses

@@ -36,22 +36,22 @@ _SETTINGS = {
 
 @pytest.mark.timeout(3600)
 @pytest.mark.parametrize("first", SEEDS[::_PER_NODE])
-async def test_a_pod_gets_one_version_of_its_network_and_no_edit_harms_another(make_trial, tmp_path, first):
+async def test_a_pod_gets_one_version_of_its_network_and_no_edit_harms_another(make_harness, tmp_path, first):
     api = ApiServer(extra=(*EXTRA_KINDS, STATEFUL_SETS))
-    trial = await make_trial(api=api, **_SETTINGS)
+    harness = await make_harness(api=api, **_SETTINGS)
     if release := os.environ.get("DRAGOMAN_NETWORK_RELEASE"):
-        trial.agent.python = create_environment(release, tmp_path / "release")
-    group = Group(trial, range(first, min(first + _PER_NODE, SEEDS.stop)), tmp_path / "controller.log")
+        harness.agent.python = create_environment(release, tmp_path / "release")
+    group = Group(harness, range(first, min(first + _PER_NODE, SEEDS.stop)), tmp_path / "controller.log")
     for namespace in NAMESPACES.difference(each["metadata"]["name"] for each in api.stored("namespaces")):
         api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})
-    await trial.start()
+    await harness.start()
 
     step_with_kill = _STEPS - 1 - first // _PER_NODE % (_STEPS - 1)
     await group.start_controller()
     try:
         async with asyncio.TaskGroup() as tasks:
             # An error in the sandbox stops all its pods. Unless it is raised, it looks like a pod that hangs.
-            sandbox = tasks.create_task(trial.node.run())
+            sandbox = tasks.create_task(harness.node.run())
             for number in range(_STEPS):
                 await group.step(kills_controller=number == step_with_kill)
             sandbox.cancel()
@@ -63,19 +63,19 @@ async def test_a_pod_gets_one_version_of_its_network_and_no_edit_harms_another(m
 class Group:
     """The histories of one node. One that fails stops, and the others go on."""
 
-    def __init__(self, trial, seeds, log):
+    def __init__(self, harness, seeds, log):
         self.failures = []
-        self._trial = trial
+        self._harness = harness
         self._log = log
         self._dice = random.Random(seeds.start)
         self._controller = None
-        pods = Pods(trial)
-        self._active = [Checker(trial.api, pods, History(trial.api, seed)) for seed in seeds]
+        pods = Pods(harness)
+        self._active = [Checker(harness.api, pods, History(harness.api, seed)) for seed in seeds]
         for link in (link for checker in self._active for link in checker.history.links):
             ip(f"link add {link} up type veth peer name {link}{WIRE}", f"link set {link}{WIRE} up")
 
     async def start_controller(self):
-        python, settings = self._trial.agent.python, self._trial.node.settings_file
+        python, settings = self._harness.agent.python, self._harness.node.settings_file
         self._controller = await forks.spawn_daemon(python, settings, ["controller", "--listen=off"], self._log, {})
 
     async def kill_controller(self):
@@ -84,7 +84,7 @@ class Group:
 
     async def step(self, *, kills_controller):
         await self._each(Checker.before_step)
-        self._trial.api.faults.clear()
+        self._harness.api.faults.clear()
         for checker in self._active:
             # A controller that is killed after half an edit cannot take that back while it does not run.
             checker.history.step(may_refuse_halfway=not kills_controller)
@@ -97,13 +97,13 @@ class Group:
     async def _restart_controller(self):
         await self.kill_controller()
         # The next one would wait for the Lease to expire.
-        for metadata in (lease["metadata"] for lease in self._trial.api.list("leases")):
-            self._trial.api.delete("leases", metadata["name"], metadata["namespace"])
+        for metadata in (lease["metadata"] for lease in self._harness.api.list("leases")):
+            self._harness.api.delete("leases", metadata["name"], metadata["namespace"])
         await self.start_controller()
 
     async def _check_lost_labels(self):
         if affected := [checker for checker in self._active if checker.history.unlabelled]:
-            problems = json.loads((await self._trial.run("status", "--cluster", "-o", "json")).out)["problems"]
+            problems = json.loads((await self._harness.run("status", "--cluster", "-o", "json")).out)["problems"]
             advice = [problem["advice"] for problem in problems if problem["reason"] == "NetworkLabelLost"]
             for checker in affected:
                 if not any(f" {checker.history.unlabelled} " in each for each in advice):

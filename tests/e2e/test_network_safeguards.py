@@ -13,7 +13,7 @@ from dragoman_network.translate import translate
 from dragoman_testkit import netns, objects
 from dragoman_testkit._dhcp_server import Offer, serving
 from dragoman_testkit.waiting import eventually
-from tests.e2e.trial import holds
+from tests.e2e.harness import holds
 from tests.objects.addresses import address_pool
 from tests.support.iproute import ip, wait_until_local
 
@@ -31,8 +31,8 @@ def first(count):
 class Lan:
     """A node whose link ``data0`` leads to one other machine."""
 
-    def __init__(self, trial, machine):
-        self.trial = trial
+    def __init__(self, harness, machine):
+        self.harness = harness
         self.machine = machine
 
     def on_machine(self, *commands):
@@ -40,27 +40,27 @@ class Lan:
             return ip(*commands)
 
     def network(self, name, spec):
-        self.trial.apply(*translate({"metadata": {"name": name}, "spec": spec}, objects.DRIVER).objects)
+        self.harness.apply(*translate({"metadata": {"name": name}, "spec": spec}, objects.DRIVER).objects)
 
     def pod(self, name, network="lan", **parameters):
-        self.trial.start_pod(name, parameters, objects.request("net", network))
+        self.harness.start_pod(name, parameters, objects.request("net", network))
 
     async def running(self, name, network="lan", **parameters):
         """Start a pod, and return its addresses without the prefix length."""
         self.pod(name, network, **parameters)
-        await self.trial.running(name)
+        await self.harness.running(name)
         return self.addresses(name)
 
     def addresses(self, pod):
-        (link,) = self.trial.pod_links(pod).values()
+        (link,) = self.harness.pod_links(pod).values()
         return sorted(address.partition("/")[0] for address in link.addresses)
 
     async def waits(self, pod, words):
-        await self.trial.until(lambda: words in str(self.trial.events(pod, "DeviceNotAttached")), f"{pod} is told")
-        assert self.trial.phase(pod) == "Pending"
+        await self.harness.until(lambda: words in str(self.harness.events(pod, "DeviceNotAttached")), f"{pod} is told")
+        assert self.harness.phase(pod) == "Pending"
 
     async def in_pod(self, pod, *command):
-        return await self.trial.node.pods.container(pod, "app").exec(*command)
+        return await self.harness.node.pods.container(pod, "app").exec(*command)
 
     def advertise(self):
         """Send a router advertisement with the prefix 2001:db8:1::/64 (RFC 4861, sections 4.2 and 4.6.2)."""
@@ -79,11 +79,11 @@ def machine():
         yield namespace
 
 
-async def start_lan(make_trial, machine):
-    lan = Lan(await make_trial(pluginConfigs={"addressPools": {"waitSeconds": 1}}), machine)
+async def start_lan(make_harness, machine):
+    lan = Lan(await make_harness(pluginConfigs={"addressPools": {"waitSeconds": 1}}), machine)
     ip(f"link add data0 up type veth peer name eth0 address {ROUTER_MAC} netns {machine.netns.path}")
     lan.on_machine("link set lo up", "link set eth0 up", "address add fe80::1/64 dev eth0 nodad")
-    await lan.trial.start()
+    await lan.harness.start()
     return lan
 
 
@@ -91,47 +91,49 @@ def take(lan, *hosts):
     lan.on_machine(*(f"address add 192.0.2.{host}/24 dev eth0" for host in hosts))
 
 
-async def test_a_pod_gets_the_one_free_address_and_every_view_has_it(make_trial, machine):
-    lan = await start_lan(make_trial, machine)
-    trial = lan.trial
+async def test_a_pod_gets_the_one_free_address_and_every_view_has_it(make_harness, machine):
+    lan = await start_lan(make_harness, machine)
+    harness = lan.harness
     take(lan, 1, 2, 3)
     lan.on_machine("neighbour add 192.0.2.4 lladdr 02:00:00:00:00:01 dev eth0 nud stale")
     lan.network("lan", first(3))
     lan.pod("app")
     await lan.waits("app", "gets no other")
-    assert f"is already used by {ROUTER_MAC}" in trial.events("app", "AddressReplaced")[0]
+    assert f"is already used by {ROUTER_MAC}" in harness.events("app", "AddressReplaced")[0]
 
-    pool = trial.api.get("addresspools", "lan")
+    pool = harness.api.get("addresspools", "lan")
     pool["spec"]["ranges"][0]["exclude"] = ["192.0.2.5-192.0.2.254"]
-    trial.api.update(pool)
-    await trial.running("app")
-    await trial.attached("app")
+    harness.api.update(pool)
+    await harness.running("app")
+    await harness.attached("app")
 
     assert lan.addresses("app") == ["192.0.2.4"]
     assert "NETWORK_LAN_IPV4=192.0.2.4" in (await lan.in_pod("app", "env")).split()
     metadata = json.loads(await lan.in_pod("app", sys.executable, "-m", "dragoman_metadata.cli", "show", "-o", "json"))
-    for view in (trial.claim_of("app")["status"], metadata["requests"][0]):
+    for view in (harness.claim_of("app")["status"], metadata["requests"][0]):
         assert view["devices"][0]["networkData"]["ips"] == ["192.0.2.4/24"]
     assert "02:00:00:00:00:01" not in lan.on_machine("neighbour show 192.0.2.4")  # It was announced.
 
     lan.pod("next")
-    await trial.until(lambda: "other machines have 192.0.2." in str(trial.events("next")), "the node avoids the others")
+    await harness.until(
+        lambda: "other machines have 192.0.2." in str(harness.events("next")), "the node avoids the others"
+    )
 
 
 @pytest.mark.variation
-async def test_a_pod_tries_three_other_addresses_at_most(make_trial, machine):
-    lan = await start_lan(make_trial, machine)
+async def test_a_pod_tries_three_other_addresses_at_most(make_harness, machine):
+    lan = await start_lan(make_harness, machine)
     take(lan, *range(1, 9))
     lan.network("lan", first(8))
     lan.pod("app")
     await lan.waits("app", "3 others were taken too; exclude the addresses of other machines from network lan")
-    await holds(lambda: len(lan.trial.events("app", "AddressReplaced")) <= 3, "no further address is tried", 2)
-    assert len(lan.trial.events("app", "AddressReplaced")) == 3
+    await holds(lambda: len(lan.harness.events("app", "AddressReplaced")) <= 3, "no further address is tried", 2)
+    assert len(lan.harness.events("app", "AddressReplaced")) == 3
 
 
 @pytest.mark.variation
-async def test_a_taken_ipv6_address_is_replaced_beside_a_requested_ipv4_address(make_trial, machine):
-    lan = await start_lan(make_trial, machine)
+async def test_a_taken_ipv6_address_is_replaced_beside_a_requested_ipv4_address(make_harness, machine):
+    lan = await start_lan(make_harness, machine)
     taken = [f"2001:db8::{host}" for host in (1, 2, 3)]
     lan.on_machine(*(f"address add {address}/64 dev eth0 nodad" for address in taken))
     with lan.machine.entered():
@@ -142,16 +144,16 @@ async def test_a_taken_ipv6_address_is_replaced_beside_a_requested_ipv4_address(
 
 
 @pytest.mark.variation
-async def test_stable_requested_and_static_addresses_wait_for_the_machine_that_has_them(make_trial, machine):
-    lan = await start_lan(make_trial, machine)
-    trial = lan.trial
+async def test_stable_requested_and_static_addresses_wait_for_the_machine_that_has_them(make_harness, machine):
+    lan = await start_lan(make_harness, machine)
+    harness = lan.harness
     take(lan, 1)
     lan.on_machine("address add 198.51.100.7/24 dev eth0", "address add 203.0.113.7/24 dev eth0")
     lan.network("lan", first(1) | {"stable": True})
     lan.network("asked", LAN | {"ranges": ["198.51.100.0/24"], "parameters": {"requestedAddresses": ["198.51.100.7"]}})
     lan.network("static", {"type": "macvlan", "parent": "data0", "parameters": {"addresses": ["203.0.113.7/24"]}})
     named = objects.claim("named", objects.devices([objects.request("net", "lan")]))
-    trial.apply(named, objects.pod("stable", claims={"nic": "named"}))
+    harness.apply(named, objects.pod("stable", claims={"nic": "named"}))
     lan.pod("asked", "asked")
     lan.pod("static", "static")
     wanted = {"stable": "192.0.2.1", "asked": "198.51.100.7", "static": "203.0.113.7"}
@@ -159,22 +161,22 @@ async def test_stable_requested_and_static_addresses_wait_for_the_machine_that_h
         await lan.waits(pod, f"{address} is already used by {ROUTER_MAC} on the network of link")
 
     lan.on_machine("address flush dev eth0")
-    await trial.running(*wanted)
+    await harness.running(*wanted)
     assert {pod: lan.addresses(pod)[0] for pod in wanted} == wanted
 
 
 @pytest.mark.variation
-async def test_only_networks_probe_and_only_until_that_is_turned_off(make_trial, machine):
-    lan = await start_lan(make_trial, machine)
+async def test_only_networks_probe_and_only_until_that_is_turned_off(make_harness, machine):
+    lan = await start_lan(make_harness, machine)
     take(lan, 1)
     lan.on_machine("address add 198.51.100.1/24 dev eth0", "address add 203.0.113.1/24 dev eth0")
     lan.network("lan", first(1) | {"parameters": {"detectConflicts": False}})
     of_pool = {"ranges": ["198.51.100.0/24"], "exclude": ["198.51.100.2-198.51.100.254"]}
     lan.network("other", LAN | of_pool | {"addressPool": {"detectConflicts": "no"}})
     section = {"macvlan": {"ifaces": [{"name": "own", "parentIfName": "data0"}]}}
-    lan.trial.reload(deviceManagerConfigs=lan.trial.settings()["deviceManagerConfigs"] | section)
+    lan.harness.reload(deviceManagerConfigs=lan.harness.settings()["deviceManagerConfigs"] | section)
     own_class = objects.device_class("own", f'device.attributes["{objects.DRIVER}"].?entry.orValue("") == "own"')
-    lan.trial.apply(own_class, address_pool("own", {"cidr": "203.0.113.0/24", "end": "203.0.113.1"}))
+    lan.harness.apply(own_class, address_pool("own", {"cidr": "203.0.113.0/24", "end": "203.0.113.1"}))
 
     assert await lan.running("a") == ["192.0.2.1"]
     assert await lan.running("b", "other") == ["198.51.100.1"]
@@ -182,8 +184,8 @@ async def test_only_networks_probe_and_only_until_that_is_turned_off(make_trial,
 
 
 @pytest.mark.variation
-async def test_a_router_that_answers_for_every_address_is_no_conflict_but_a_machine_beside_it_is(make_trial, machine):
-    lan = await start_lan(make_trial, machine)
+async def test_a_router_that_answers_for_every_address_is_no_conflict_but_a_machine_beside_it_is(make_harness, machine):
+    lan = await start_lan(make_harness, machine)
     lan.on_machine("route add local 192.0.2.0/24 dev lo")
     lan.network("lan", first(2))
     with netns.pod() as other:
@@ -192,20 +194,22 @@ async def test_a_router_that_answers_for_every_address_is_no_conflict_but_a_mach
             ip("link set nas up", "address add 192.0.2.1/24 dev nas")
         assert await lan.running("app") == ["192.0.2.2"]
         lan.pod("next")
-        await lan.trial.until(lambda: "other machines have 192.0.2.1" in str(lan.trial.events("next")), "it is told")
-        assert ROUTER_MAC not in str(lan.trial.events("next"))
+        await lan.harness.until(
+            lambda: "other machines have 192.0.2.1" in str(lan.harness.events("next")), "it is told"
+        )
+        assert ROUTER_MAC not in str(lan.harness.events("next"))
 
 
 @pytest.mark.variation
-async def test_a_returning_link_and_an_answer_with_the_own_mac_keep_their_addresses(make_trial, machine):
-    lan = await start_lan(make_trial, machine)
-    trial = lan.trial
+async def test_a_returning_link_and_an_answer_with_the_own_mac_keep_their_addresses(make_harness, machine):
+    lan = await start_lan(make_harness, machine)
+    harness = lan.harness
     lan.network("lan", first(1))
     assert await lan.running("app") == ["192.0.2.1"]
     take(lan, 1)
-    with opened(identify(str(trial.node.pods.netns("app")))) as handle, entered(handle):
+    with opened(identify(str(harness.node.pods.netns("app")))) as handle, entered(handle):
         ip("link delete lan")
-    await trial.until(lambda: any(link.addresses for link in trial.pod_links("app").values()), "the link is back")
+    await harness.until(lambda: any(link.addresses for link in harness.pod_links("app").values()), "the link is back")
     assert lan.addresses("app") == ["192.0.2.1"]
 
     # A switch that suppresses ARP answers for a replica with the MAC that this had on its last node.
@@ -216,8 +220,8 @@ async def test_a_returning_link_and_an_answer_with_the_own_mac_keep_their_addres
 
 
 @pytest.mark.variation
-async def test_a_bridge_with_spanning_tree_probes_for_its_blocked_port(make_trial, machine):
-    lan = await start_lan(make_trial, machine)
+async def test_a_bridge_with_spanning_tree_probes_for_its_blocked_port(make_harness, machine):
+    lan = await start_lan(make_harness, machine)
     take(lan, 1)
     # The uplink joins first, so that it forwards already.
     ip("link add br0 up type bridge", "link set data0 master br0")
@@ -228,27 +232,27 @@ async def test_a_bridge_with_spanning_tree_probes_for_its_blocked_port(make_tria
 
 
 @pytest.mark.variation
-async def test_an_address_that_is_autoconfigured_during_the_attach_is_not_published(make_trial, machine):
-    lan = await start_lan(make_trial, machine)
-    trial = lan.trial
+async def test_an_address_that_is_autoconfigured_during_the_attach_is_not_published(make_harness, machine):
+    lan = await start_lan(make_harness, machine)
+    harness = lan.harness
     take(lan, 1)
     lan.network("lan", {"type": "macvlan", "parent": "data0", "dhcp": True})
     lan.pod("app")
-    await trial.until(lambda: trial.events("app", "DeviceNotAttached"), "the link waits for its lease")
+    await harness.until(lambda: harness.events("app", "DeviceNotAttached"), "the link waits for its lease")
     lan.advertise()
     with contextlib.ExitStack() as stack:
         with lan.machine.entered():
             stack.enter_context(serving("eth0", Offer(address="192.0.2.50/24")))
-        await trial.running("app")
-        await trial.attached("app")
+        await harness.running("app")
+        await harness.attached("app")
         assert "2001:db8:1:" in await lan.in_pod("app", "ip", "-6", "address", "show", "lan")
-        assert trial.claim_of("app")["status"]["devices"][0]["networkData"]["ips"] == ["192.0.2.50/24"]
+        assert harness.claim_of("app")["status"]["devices"][0]["networkData"]["ips"] == ["192.0.2.50/24"]
         assert "NETWORK_LAN_IPV6" not in await lan.in_pod("app", "env")
 
 
 @pytest.mark.variation
-async def test_a_taken_lease_is_declined(make_trial, machine):
-    lan = await start_lan(make_trial, machine)
+async def test_a_taken_lease_is_declined(make_harness, machine):
+    lan = await start_lan(make_harness, machine)
     take(lan, 1, 50)
     lan.network("lan", {"type": "macvlan", "parent": "data0", "dhcp": True})
     with contextlib.ExitStack() as stack:
@@ -259,8 +263,8 @@ async def test_a_taken_lease_is_declined(make_trial, machine):
 
 
 @pytest.mark.variation
-async def test_only_a_network_for_ipv6_or_for_outside_traffic_takes_an_advertised_default_route(make_trial, machine):
-    lan = await start_lan(make_trial, machine)
+async def test_only_a_network_for_ipv6_or_for_outside_traffic_takes_an_advertised_default_route(make_harness, machine):
+    lan = await start_lan(make_harness, machine)
     specs = {
         "plain": {},
         "small": {"mtu": 1000},
@@ -271,7 +275,7 @@ async def test_only_a_network_for_ipv6_or_for_outside_traffic_takes_an_advertise
     for index, (name, spec) in enumerate(specs.items()):
         lan.network(name, LAN | {"ranges": [f"10.{index}.0.0/24"]} | spec)
         lan.pod(name, name)
-    await lan.trial.running(*specs)
+    await lan.harness.running(*specs)
 
     async def advertised_routes(pod):
         async def has_address():

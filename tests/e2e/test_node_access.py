@@ -13,9 +13,9 @@ from dragoman_testkit._dhcp_server import Offer, serving
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
 from dragoman_testkit.waiting import eventually
+from tests.e2e.harness import UPLINK
 from tests.e2e.netfilter import nft, source_seen
 from tests.e2e.setups.multus import apply_converted, definition, pod
-from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
 from tests.support.iproute import ip
 
@@ -26,14 +26,14 @@ ACCESS = {"linkPlugins": {"nodeAccess": {"enabled": True}}}
 @pytest_asyncio.fixture(loop_scope="session", scope="module")
 async def node():
     async with workplace() as make:
-        trial = await make(api=ApiServer(extra=EXTRA_KINDS))
-        trial.offer_uplink()
+        harness = await make(api=ApiServer(extra=EXTRA_KINDS))
+        harness.offer_uplink()
         # The devices of the definition that one test adds would refuse this class.
         of_settings = f'device.attributes["{objects.DRIVER}"].?pool.orValue("") != "dragoman.dev/fragments"'
-        trial.apply(objects.device_class("reached", f"{objects.manager_is('macvlan')} && {of_settings}", ACCESS))
+        harness.apply(objects.device_class("reached", f"{objects.manager_is('macvlan')} && {of_settings}", ACCESS))
         ip(f"address add {NODE}/24 dev {UPLINK}")
-        await trial.start()
-        yield trial
+        await harness.start()
+        yield harness
 
 
 def node_links(node):

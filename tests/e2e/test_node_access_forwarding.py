@@ -13,8 +13,8 @@ from dragoman_kit import netns
 from dragoman_testkit import netns as namespaces
 from dragoman_testkit import objects
 from dragoman_testkit.waiting import eventually
+from tests.e2e.harness import UPLINK
 from tests.e2e.netfilter import nft, source_seen
-from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
 from tests.support.iproute import ip
 
@@ -67,9 +67,9 @@ def echo_over_udp(client_path, server_path, address):
 class Site:
     """A pod with node access that routes the cluster's range through the node, and an ordinary pod in that range."""
 
-    def __init__(self, trial, ordinary):
-        self.trial, self.ordinary, self.pod = trial, ordinary, str(trial.node.pods.netns("app"))
-        (self.link,) = (name for name in trial.host_links() if name.startswith("drgnode"))
+    def __init__(self, harness, ordinary):
+        self.harness, self.ordinary, self.pod = harness, ordinary, str(harness.node.pods.netns("app"))
+        (self.link,) = (name for name in harness.host_links() if name.startswith("drgnode"))
 
     def forwards(self):
         return (SYSCTLS / "ipv4/conf" / self.link / "forwarding").read_text() == "1\n"
@@ -101,8 +101,8 @@ class Site:
 @pytest_asyncio.fixture(loop_scope="session", scope="module")
 async def site():
     async with workplace() as make:
-        trial = await make()
-        trial.offer_uplink()
+        harness = await make()
+        harness.offer_uplink()
         with namespaces.pod() as ordinary:
             for name in ("ipv4/ip_forward", "ipv6/conf/all/forwarding"):
                 (SYSCTLS / name).write_text("1")
@@ -117,17 +117,17 @@ async def site():
             nft(CLUSTER_RULES)
             source_seen(ordinary.netns.path, netns.own(), NODE[0])  # From now on, the node tracks connections.
 
-            await trial.start()
+            await harness.start()
             parameters = {
                 "linkPlugins": {"nodeAccess": {"enabled": True}},
                 "podIfName": "net1",
                 "addresses": [f"{POD[0]}/24", f"{POD[1]}/64"],
                 "allowed": {"addresses": {}, "sourceRouting": {}, "routes": {}},
             }
-            trial.apply(objects.device_class("reached", objects.manager_is("macvlan"), parameters))
-            trial.start_pod("app", request=objects.request("net", "reached"))
-            await trial.running("app")
-            site = Site(trial, ordinary.netns.path)
+            harness.apply(objects.device_class("reached", objects.manager_is("macvlan"), parameters))
+            harness.start_pod("app", request=objects.request("net", "reached"))
+            await harness.running("app")
+            site = Site(harness, ordinary.netns.path)
             with at(site.pod):
                 ip(f"route add 10.99.0.0/24 via {NODE[0]}", f"route add fd99::/64 via {NODE[1]}")
             yield site
@@ -135,11 +135,11 @@ async def site():
 
 async def test_an_ordinary_pod_gets_answers_and_the_node_is_no_router_also_without_the_agent(site):
     site.assert_only_replies_pass()
-    await site.trial.agent.kill()
+    await site.harness.agent.kill()
     for value in "01":  # This turns forwarding on for every link.
         (SYSCTLS / "ipv4/ip_forward").write_text(value)
     site.assert_only_replies_pass()
-    await site.trial.agent.start()
+    await site.harness.agent.start()
 
 
 async def test_an_ordinary_pod_learns_at_once_that_a_udp_port_is_closed(site):
@@ -152,7 +152,7 @@ async def test_an_ordinary_pod_learns_at_once_that_a_udp_port_is_closed(site):
 
 
 async def test_a_connection_that_the_pod_opened_while_the_rules_were_gone_ends_with_their_return(site):
-    await site.trial.agent.kill()
+    await site.harness.agent.kill()
     nft(CLUSTER_RULES)
     with at(site.ordinary):
         server = socket.create_server((ORDINARY[0], 0))
@@ -161,7 +161,7 @@ async def test_a_connection_that_the_pod_opened_while_the_rules_were_gone_ends_w
         accepted, _ = server.accept()
     with client, accepted:
         assert site.routed() == list(ORDINARY)
-        await site.trial.agent.start()
+        await site.harness.agent.start()
         await eventually(site.table, "the rules are back")
         client.send(b"!")
         accepted.settimeout(0.3)
@@ -198,9 +198,9 @@ async def test_replies_leave_by_the_link_if_the_masquerade_takes_the_address_of_
         stack.callback(ip, "address flush dev lo scope global")
         ip("address add 203.0.113.1/32 dev lo")
         name = f"second-{source_routing}".lower()
-        site.trial.start_pod(name, parameters, objects.request("net", "reached"))
-        await site.trial.running(name)
-        pod = str(site.trial.node.pods.netns(name))
+        site.harness.start_pod(name, parameters, objects.request("net", "reached"))
+        await site.harness.running(name)
+        pod = str(site.harness.node.pods.netns(name))
         assert source_seen(site.ordinary, pod, "192.0.2.6") == "203.0.113.1"
         with at(pod):
             assert "dev eth0" in ip("route get 203.0.113.1"), "the pod's own connections keep their way"
@@ -210,24 +210,24 @@ async def test_replies_leave_by_the_link_if_the_masquerade_takes_the_address_of_
         assert await asyncio.to_thread(source_seen, site.ordinary, pod, "192.0.2.6") == "203.0.113.2"
     await eventually(lambda: "32764:" not in rules(), "the rule is gone")
     assert source_seen(site.ordinary, pod, "192.0.2.6") == NODE[0]
-    site.trial.delete_pod(name)
-    await site.trial.ended(name)
+    site.harness.delete_pod(name)
+    await site.harness.ended(name)
 
 
 async def test_a_saved_ruleset_loads_and_works(site):
-    await site.trial.agent.kill()
+    await site.harness.agent.kill()
     nft("flush ruleset\n" + nft("list ruleset"))
     site.assert_only_replies_pass()
-    await site.trial.agent.start()
+    await site.harness.agent.start()
 
 
 async def test_forwarding_is_off_while_the_kernel_refuses_the_rules(site):
-    await site.trial.agent.kill()
+    await site.harness.agent.kill()
     table = site.table()
     nft(f"delete {table}")
     with owned(table):
         await eventually(site.table, "the table is taken")
-        await site.trial.agent.start()
+        await site.harness.agent.start()
         await eventually(lambda: not site.forwards(), "forwarding is off")
 
         for value in "01":
@@ -235,7 +235,7 @@ async def test_forwarding_is_off_while_the_kernel_refuses_the_rules(site):
         await eventually(lambda: not site.forwards(), "forwarding is off again")
         assert ORDINARY[0] not in site.routed()
         assert source_seen(netns.own(), site.pod, POD[0]) == NODE[0]
-    await site.trial.agent.kill()
-    await site.trial.agent.start()
+    await site.harness.agent.kill()
+    await site.harness.agent.start()
     await eventually(site.forwards, "the link forwards")
     site.assert_only_replies_pass()

@@ -54,26 +54,26 @@ plugin = DeviceManager(type="slots", settings_key="slots", create=Slots, setting
 """
 
 
-async def test_concurrent_shares_get_distinct_plans_that_start_and_apply_settings_see(make_trial, tmp_path):
+async def test_concurrent_shares_get_distinct_plans_that_start_and_apply_settings_see(make_harness, tmp_path):
     (tmp_path / "dragoman_slots.py").write_text(MODULE)
     (info := tmp_path / "dragoman_slots-1.dist-info").mkdir()
     (info / "METADATA").write_text("Name: dragoman-slots\nVersion: 1\nRequires-Dist: dragoman-hookspecs>=0.1,<0.2\n")
     (info / "entry_points.txt").write_text("[dragoman.plugins]\nslots = dragoman_slots:plugin\n")
-    trial = await make_trial(deviceManagerConfigs={})
-    trial.environ["PYTHONPATH"] = str(tmp_path)
-    await trial.start()
+    harness = await make_harness(deviceManagerConfigs={})
+    harness.environ["PYTHONPATH"] = str(tmp_path)
+    await harness.start()
     for name in "abcd":
-        trial.start_pod(name, {"vrf": "red"})
-    await trial.running(*"abcd")
-    assert "4711" not in json.dumps(trial.published())
+        harness.start_pod(name, {"vrf": "red"})
+    await harness.running(*"abcd")
+    assert "4711" not in json.dumps(harness.published())
 
-    await trial.agent.kill()
-    await trial.start()
-    trial.configure(deviceManagerConfigs={"slots": {"revision": 1}})
-    trial.agent.send(signal.SIGHUP)
-    folder = trial.node.state_dir / "plugins" / "slots"
+    await harness.agent.kill()
+    await harness.start()
+    harness.configure(deviceManagerConfigs={"slots": {"revision": 1}})
+    harness.agent.send(signal.SIGHUP)
+    folder = harness.node.state_dir / "plugins" / "slots"
     await eventually((folder / "apply").exists, "the settings are applied")
 
     for hook in ("start", "apply"):
         assert json.loads((folder / hook).read_text()) == [[slot, "red", {"first": 4711}] for slot in range(4)]
-    await trial.clean()
+    await harness.clean()

@@ -42,21 +42,21 @@ plugin = Writer(settings_key="counter", settings=Settings, create=Counter)
 """
 
 
-async def test_a_plugins_metrics_follow_the_cluster_and_are_replaced_with_the_plugin(make_trial):
-    trial = await make_trial()
-    thirdparty.install(trial.node.folder / "site", "counter", COUNTER)
-    trial.environ.update(thirdparty.path(trial.node.folder / "site"))
-    await trial.start()
+async def test_a_plugins_metrics_follow_the_cluster_and_are_replaced_with_the_plugin(make_harness):
+    harness = await make_harness()
+    thirdparty.install(harness.node.folder / "site", "counter", COUNTER)
+    harness.environ.update(thirdparty.path(harness.node.folder / "site"))
+    await harness.start()
 
     async def shows(line):
         async def is_the_only_one():
-            return [each for each in (await trial.agent.ask("metrics")).splitlines() if "counter_pods" in each] == [
+            return [each for each in (await harness.agent.ask("metrics")).splitlines() if "counter_pods" in each] == [
                 line
             ]
 
         await eventually(is_the_only_one, f"the metrics have {line}")
 
-    trial.start_pod("server")
+    harness.start_pod("server")
     await shows('counter_pods{site="old"} 1')
-    trial.reload(pluginConfigs={"counter": {"site": "new"}})
+    harness.reload(pluginConfigs={"counter": {"site": "new"}})
     await shows('counter_pods{site="new"} 1')

@@ -80,8 +80,8 @@ class Plugin:
 class Scene:
     """One sandbox node with the plugins of a batch. It collects the failures of all rows, to report them together."""
 
-    def __init__(self, trial, batch):
-        self.trial, self.site = trial, trial.node.folder / "site"
+    def __init__(self, harness, batch):
+        self.harness, self.site = harness, harness.node.folder / "site"
         self.site.mkdir()
         self.plugins = [Plugin(row, number, self.site) for number, row in enumerate(batch)]
         self.environ = thirdparty.path(self.site)
@@ -90,14 +90,14 @@ class Scene:
 
     def install(self, plugins):
         for plugin in plugins:
-            plugin.install(self.trial.link_kind)
+            plugin.install(self.harness.link_kind)
 
     def configure(self, plugins, revision):
-        settings = {"pluginConfigs": {}, **self.trial.settings()}
+        settings = {"pluginConfigs": {}, **self.harness.settings()}
         for plugin in plugins:
             part = "deviceManagerConfigs" if plugin.row.kind == "DeviceManager" else "pluginConfigs"
             settings[part][plugin.name] = {"revision": revision}
-        self.trial.configure(**settings)
+        self.harness.configure(**settings)
 
     def misbehave(self):
         for plugin in self.plugins:
@@ -121,16 +121,16 @@ class Scene:
             of_claim["addressFrom"] = {plugin.name: "lan"}
         elif plugin.row.point == "report_pod":
             of_class = {"reportAs": {"name": "default/lan"}}
-        self.trial.apply(objects.device_class(name, selector, of_class))
-        self.trial.start_pod(name, of_claim, objects.request("net", name))
+        self.harness.apply(objects.device_class(name, selector, of_class))
+        self.harness.start_pod(name, of_claim, objects.request("net", name))
 
     def phase(self, pod):
-        exists = any(other["metadata"]["name"] == pod for other in self.trial.api.list("pods"))
-        return self.trial.phase(pod) if exists else "gone"
+        exists = any(other["metadata"]["name"] == pod for other in self.harness.api.list("pods"))
+        return self.harness.phase(pod) if exists else "gone"
 
     async def read_status(self):
         with contextlib.suppress(api.DragomanError):  # The agent has yet to open its socket.
-            self.problems = json.dumps((await self.trial.agent.ask("overview"))["problems"])
+            self.problems = json.dumps((await self.harness.agent.ask("overview"))["problems"])
 
     async def expect(self, what, plugins, condition, refresh=None):
         """Wait until the condition has been true for each plugin, and note those for which it never was."""
@@ -157,10 +157,10 @@ class Scene:
         return [plugin for plugin in self.plugins if plugin.row.expected.is_named]
 
     async def other_pod_starts_and_ends(self):
-        self.trial.start_pod("other", {"podIfName": "net1"}, objects.request("net", "dummy"))
-        await self.trial.until(lambda: self.phase("other") == "Running", "a pod without the plugins starts", TIMEOUT)
-        self.trial.delete_pod("other")
-        await self.trial.until(lambda: self.phase("other") == "gone", "a pod without the plugins ends", TIMEOUT)
+        self.harness.start_pod("other", {"podIfName": "net1"}, objects.request("net", "dummy"))
+        await self.harness.until(lambda: self.phase("other") == "Running", "a pod without the plugins starts", TIMEOUT)
+        self.harness.delete_pod("other")
+        await self.harness.until(lambda: self.phase("other") == "gone", "a pod without the plugins ends", TIMEOUT)
 
     async def own_pods_start_and_end(self):
         """Call this once the faults have happened: a pod that started earlier may have got past a hook that hangs."""
@@ -169,11 +169,11 @@ class Scene:
             self.start_pod(plugin, plugin.brief_pod)
         await self.expect("its pod starts during the fault", working, lambda p: self.phase(p.brief_pod) == "Running")
         for plugin in working:
-            self.trial.delete_pod(plugin.brief_pod)
+            self.harness.delete_pod(plugin.brief_pod)
         await self.expect("its pod ends during the fault", working, lambda p: self.phase(p.brief_pod) == "gone")
 
     async def run(self, *arguments, **environ):
-        output = await self.trial.run(*arguments, **environ)
+        output = await self.harness.run(*arguments, **environ)
         text = output.out + output.err
         assert output.code in {0, 3}, text[-2000:]  # 3: status has found problems
         assert "internal error" not in text
@@ -183,7 +183,7 @@ class Scene:
 
 
 async def in_the_agent(scene, moment):
-    trial, plugins = scene.trial, scene.plugins
+    harness, plugins = scene.harness, scene.plugins
     # An import fails later if its package is installed beside a running agent.
     newcomers = [plugin for plugin in plugins if (plugin.row.point, moment) == ("import", "later")]
     installed = [plugin for plugin in plugins if plugin not in newcomers]
@@ -191,32 +191,32 @@ async def in_the_agent(scene, moment):
     ending = [p for p in with_old_pod if re.search("detach|free|release|remove", p.row.point)]
     starting = [plugin for plugin in plugins if plugin.has_pods and plugin not in ending]
     if any(plugin.row.point == "check_addresses" for plugin in plugins):
-        trial.offer_uplink()
+        harness.offer_uplink()
     scene.install(installed)
     scene.configure(installed, revision=1)
-    trial.agent.environ.update(scene.environ)
-    await trial.agent.start(TIMEOUT)
+    harness.agent.environ.update(scene.environ)
+    await harness.agent.start(TIMEOUT)
     for plugin in with_old_pod:
         scene.start_pod(plugin, plugin.old_pod)
     await scene.expect("its pod starts before the fault", with_old_pod, lambda p: scene.phase(p.old_pod) == "Running")
 
     reloaded = [plugin for plugin in plugins if plugin.row.expected.needs_reload]
     if moment == "start":
-        await trial.agent.kill()
+        await harness.agent.kill()
         scene.misbehave()
-        await trial.agent.launch()
+        await harness.agent.launch()
     else:
         scene.misbehave()
         scene.install(newcomers)
         scene.configure(reloaded, revision=2)
-        trial.reload()
+        harness.reload()
         by_reload = [plugin for plugin in reloaded if plugin.row.point != "recover_addresses"]
         await scene.expect("the reload reaches the fault", by_reload, Plugin.has_fired)
 
     for plugin in starting:
         scene.start_pod(plugin, plugin.new_pod)
     for plugin in ending:
-        trial.delete_pod(plugin.old_pod)
+        harness.delete_pod(plugin.old_pod)
     await asyncio.gather(
         scene.expect("the fault happens", plugins, Plugin.has_fired),
         scene.expect("status names it", scene.to_be_named, scene.is_named, scene.read_status),
@@ -235,15 +235,15 @@ async def in_the_agent(scene, moment):
 
 
 async def recovery(scene, with_new_pod, with_old_pod):
-    trial = scene.trial
+    harness = scene.harness
 
     async def recovers(plugins):
         starting = [plugin for plugin in plugins if plugin in with_new_pod]
         await scene.expect("its new pod starts afterwards", starting, lambda p: scene.phase(p.new_pod) == "Running")
         for plugin in starting:
-            trial.delete_pod(plugin.new_pod)
+            harness.delete_pod(plugin.new_pod)
         for plugin in set(plugins) & set(with_old_pod):
-            trial.delete_pod(plugin.old_pod)
+            harness.delete_pod(plugin.old_pod)
         await scene.expect(
             "its pods end afterwards", plugins, lambda p: scene.phase(p.old_pod) == scene.phase(p.new_pod) == "gone"
         )
@@ -253,25 +253,25 @@ async def recovery(scene, with_new_pod, with_old_pod):
     refused = [p for p in scene.plugins if p.row.moment == "later" and p.row.point in rows.REFUSING_SETTINGS]
     if refused:
         scene.configure(refused, revision=3)
-        trial.reload()
+        harness.reload()
     await recovers([plugin for plugin in scene.plugins if not plugin.row.expected.needs_restart])
     if unimported := [plugin for plugin in scene.plugins if plugin.row.expected.needs_restart]:
-        await trial.agent.kill()
-        await trial.agent.start(TIMEOUT)
+        await harness.agent.kill()
+        await harness.agent.start(TIMEOUT)
         await recovers(unimported)
-    await trial.agent.ready(TIMEOUT)
-    assert await trial.agent.ask("allocations") == []
+    await harness.agent.ready(TIMEOUT)
+    assert await harness.agent.ask("allocations") == []
 
 
 async def in_a_takeover(scene):
-    trial = scene.trial
+    harness = scene.harness
     scene.install(scene.plugins)
-    trial.configure(podUid=str(uuid.uuid4()))
-    trial.agent.environ.update(scene.environ)
-    await trial.agent.start(TIMEOUT)
+    harness.configure(podUid=str(uuid.uuid4()))
+    harness.agent.environ.update(scene.environ)
+    await harness.agent.start(TIMEOUT)
 
     scene.misbehave()
-    new = trial.another_agent("new", podUid=str(uuid.uuid4()))
+    new = harness.another_agent("new", podUid=str(uuid.uuid4()))
     new.environ.update(scene.environ)
     await new.launch()
 
@@ -281,13 +281,13 @@ async def in_a_takeover(scene):
     await scene.expect("the new agent names it", scene.to_be_named, scene.is_named, read_log)
     await scene.other_pod_starts_and_ends()
     if scene.to_be_named:
-        assert (await trial.agent.ask("status"))["pid"] == trial.agent.pid
+        assert (await harness.agent.ask("status"))["pid"] == harness.agent.pid
     scene.behave()
     await new.ready(TIMEOUT)
 
 
 async def in_the_controller(scene, moment):
-    node, log = scene.trial.node, scene.trial.node.folder / "controller.log"
+    node, log = scene.harness.node, scene.harness.node.folder / "controller.log"
     other = Plugin(Row("Controller", "run_controller", "", moment), 99, scene.site)
     scene.install([*scene.plugins, other])
 
@@ -328,7 +328,7 @@ async def in_the_controller(scene, moment):
 
 
 async def in_the_commands(scene):
-    folder = scene.trial.node.folder
+    folder = scene.harness.node.folder
     (folder / "class.json").write_text(json.dumps(objects.device_class()))
     scene.install(scene.plugins)
     commands = [
@@ -373,10 +373,10 @@ BATCHES = [
 
 
 @pytest.mark.parametrize("batch", BATCHES)
-async def test_a_plugins_fault_stays_local_is_named_and_clears(make_trial, batch):
-    trial = await make_trial(defaults=True)
-    trial.configure(deviceManagerConfigs=trial.with_dummies(3 * len(batch) + 1))
-    scene, first = Scene(trial, batch), batch[0]
+async def test_a_plugins_fault_stays_local_is_named_and_clears(make_harness, batch):
+    harness = await make_harness(defaults=True)
+    harness.configure(deviceManagerConfigs=harness.with_dummies(3 * len(batch) + 1))
+    scene, first = Scene(harness, batch), batch[0]
     try:
         if first.kind == "Commands":
             await in_the_commands(scene)

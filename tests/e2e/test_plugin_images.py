@@ -39,7 +39,7 @@ def installed(tmp_path_factory):
 
 async def test_broken_images_stop_an_upgrade_but_not_a_lone_agent(installed):
     def new_agent(**settings):
-        agent = NewAgent(trial, **settings)
+        agent = NewAgent(harness, **settings)
         agent.process.environ.update(thirdparty.path(installed))
         return agent
 
@@ -51,14 +51,14 @@ async def test_broken_images_stop_an_upgrade_but_not_a_lone_agent(installed):
         return {plugin["name"]: plugin["state"] for plugin in await agent.process.ask("plugins")}
 
     async with workplace() as make:
-        trial = await make(podUid=str(uuid.uuid4()), logging={"level": "info"})
-        await trial.start()
+        harness = await make(podUid=str(uuid.uuid4()), logging={"level": "info"})
+        await harness.start()
         second = new_agent()
 
         await second.waits("No module named 'libgone'", "acme-tty 1.0 requires parity", "belongs to plugin macvlan")
-        assert handovers(trial.agent) == 0
+        assert handovers(harness.agent) == 0
 
-        await trial.agent.close()
+        await harness.agent.close()
         found = await states(second)
         assert [found[name] for name in ("ahead", "crashing", "acme-tty")] == ["duplicate", "failed", "incompatible"]
         assert {found["good"], found["macvlan"]} <= {"loaded", "disabled"}

@@ -32,7 +32,7 @@ async def test_a_link_passes_nothing_before_its_rules_also_when_it_is_restored(s
         return (await site.dropped(db)).get("ingress", 0) > 0
 
     def is_restored():
-        link = site.trial.pod_links("db").get("lan")
+        link = site.harness.pod_links("db").get("lan")
         return link and link.up  # it comes up after it has got its addresses
 
     with packets.streams(site.namespaces, flows(OUTSIDE, DB, 53, "UDP")):
@@ -110,15 +110,15 @@ async def test_rules_that_are_removed_or_changed_are_repaired_and_reported(site)
     packets.run(site.netns(other), "nft", "add", "element", *words[1:3], peers, f"{{ {addresses(OUTSIDE)[0]} }}")
 
     for name, text in (("db", "were removed"), ("other", "were changed"), ("dormant", "were removed")):
-        await site.trial.until(lambda n=name, t=text: t in str(site.trial.events(n, "DeviceDrifted")), "the event")
+        await site.harness.until(lambda n=name, t=text: t in str(site.harness.events(n, "DeviceDrifted")), "the event")
     await site.expect(**checks)
-    await site.trial.attached("db", "other")
+    await site.harness.attached("db", "other")
 
 
 @pytest.mark.variation
 async def test_no_container_starts_while_the_rules_cannot_be_repaired(site):
     def can_start():
-        node = site.trial.node
+        node = site.harness.node
         devices = node.kubelet.cdi_devices(node.kubelet.pods[node.pods.sandbox("db").uid], "app")
         with contextlib.suppress(Unresolvable):
             return bool(node.runtime.cdi.resolve(devices))
@@ -130,7 +130,7 @@ async def test_no_container_starts_while_the_rules_cannot_be_repaired(site):
     site.wrap_nft("echo 'Error: No buffer space available' >&2; exit 1;")
     packets.run(site.netns(db), "nft", "flush", "ruleset")
     await eventually(lambda: not can_start(), "a new container is held back", 20)
-    await site.trial.until(lambda: "No buffer space" in str(site.trial.claim_of("db")), "the claim says why", 20)
+    await site.harness.until(lambda: "No buffer space" in str(site.harness.claim_of("db")), "the claim says why", 20)
 
     site.wrap_nft()
     await eventually(can_start, "containers can start again")
@@ -161,7 +161,9 @@ async def test_dhcp_and_neighbour_discovery_work_on_an_isolated_link(site):
         await site.expect(allowed=flows(OUTSIDE, DB, 5432))
 
         server.change(routes=[("203.0.113.0/24", addresses(OUTSIDE)[0])])
-        await eventually(lambda: "203.0.113.0" in str(site.trial.pod_links("db")["lan"].routes), "the lease is renewed")
+        await eventually(
+            lambda: "203.0.113.0" in str(site.harness.pod_links("db")["lan"].routes), "the lease is renewed"
+        )
         assert {message.type for message in server.received} == {"REQUEST"}
 
 

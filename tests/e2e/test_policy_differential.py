@@ -27,7 +27,7 @@ FLOWS_PER_ROUND, CHANGES_PER_CLUSTER = 400, 8
 async def shared_site():
     async with make_site() as site:
         await site.start_controller()
-        await site.trial.start()
+        await site.harness.start()
         yield site
 
 

@@ -123,7 +123,7 @@ async def test_a_links_address_is_filtered_on_the_pods_other_links(site, udp):
     site.put(policy("db", on_ports(5432)["spec"] | {"policyTypes": ["Ingress", "Egress"]}))
     await site.start(pod("db", DB, links={LAN: "lan", ADMIN: "admin"}))
     for each in addresses(DB):
-        steer(site, each, site.trial.pod_links("db")["admin"].mac)
+        steer(site, each, site.harness.pod_links("db")["admin"].mac)
     forbidden = flows(OUTSIDE, DB, 514, "UDP") + flows(OUTSIDE, DB, 80)
     await site.expect(allowed=flows(OUTSIDE, DB, 5432), forbidden=forbidden, now=True)
 
@@ -137,7 +137,7 @@ async def test_each_link_answers_arp_for_its_own_address_and_neighbours_learn_th
         return packets.run(site.outside, "ip", "neighbour", "show", address).split()[4]
 
     await site.start(pod("db", DB, links={LAN: "lan", ADMIN: "admin"}))
-    links = site.trial.pod_links("db")
+    links = site.harness.pod_links("db")
     macs = {addresses(DB)[0]: links["lan"].mac, addresses(DB, ADMIN)[0]: links["admin"].mac}
     for address, mac in zip(macs, reversed(macs.values()), strict=True):
         steer(site, address, mac)
@@ -200,13 +200,13 @@ async def test_the_administrator_can_allow_icmp(site):
     site.put(policy("deny", app("db") | {"policyTypes": ["Ingress", "Egress"]}))
     await site.start(pod("db", DB))
     assert answered() == []
-    settings = site.trial.settings()["pluginConfigs"]
-    site.trial.reload(pluginConfigs={"policy": settings["policy"] | {"allowIcmp": True}})
+    settings = site.harness.settings()["pluginConfigs"]
+    site.harness.reload(pluginConfigs={"policy": settings["policy"] | {"allowIcmp": True}})
     try:
         await eventually(lambda: answered() == addresses(DB), "a running pod answers pings")
         await site.expect(forbidden=flows(OUTSIDE, DB, 80), now=True)
     finally:
-        site.trial.reload(pluginConfigs=settings)
+        site.harness.reload(pluginConfigs=settings)
 
 
 async def test_a_pod_starts_under_dozens_of_policies_with_hundreds_of_blocks(site):

@@ -12,8 +12,8 @@ import shutil
 import pytest
 
 from dragoman_testkit.waiting import eventually
+from tests.e2e.harness import holds
 from tests.e2e.setups.policy_pods import DB, NEEDS_API, OTHER, OUTSIDE, STRANGER, WEB, prepare
-from tests.e2e.trial import holds
 from tests.policy import packets
 from tests.policy.sites import KINDS, POLICIES, addresses, app, flows, make_site, pod, policy
 
@@ -22,15 +22,15 @@ FROM_WEB = policy("db", app("db") | {"ingress": [{"from": [app("web")]}, {"ports
 
 
 def stored_list(site):
-    return site.trial.node.state_dir / "plugins" / "policy" / "policies.json"
+    return site.harness.node.state_dir / "plugins" / "policy" / "policies.json"
 
 
 @contextlib.asynccontextmanager
 async def restarted_without_api(site):
     await site.api.stop(for_now=True)
-    if site.trial.agent.pid:
-        await site.trial.agent.kill()
-    await site.trial.agent.launch()
+    if site.harness.agent.pid:
+        await site.harness.agent.kill()
+    await site.harness.agent.launch()
     yield
     await site.api.start()
 
@@ -40,7 +40,7 @@ async def restarted_without_api(site):
 async def test_without_policies_pods_start_without_nft_the_controller_or_the_api_server(kinds):
     async with make_site(kinds=kinds, blocked=NEEDS_API) as site:
         site.program.unlink()
-        await site.trial.start()
+        await site.harness.start()
         await site.start(pod("web", WEB))
         await eventually(stored_list(site).exists, "the empty list is stored")
         release = await prepare(site, db := pod("db", DB))
@@ -56,7 +56,7 @@ async def test_a_node_that_never_had_a_list_holds_pods_back_and_says_why():
     async with make_site() as site:
         site.put(FROM_WEB)
         site.api.faults.fail(503, path=POLICIES, count=10_000)
-        await site.trial.start()
+        await site.harness.start()
         site.create(db := pod("db", DB))
         await site.held_back("db", "has never had the list")
         site.api.faults.clear()
@@ -69,7 +69,7 @@ async def test_during_an_outage_rules_stay_and_the_stored_list_serves_new_pods_a
     async with make_site(blocked=NEEDS_API) as site:
         site.put(FROM_WEB)
         await site.start_controller()
-        await site.trial.start()
+        await site.harness.start()
         await site.start(pod("db", DB), flushed := pod("flushed", 11, "db"), web := pod("web", WEB))
         checks = {"allowed": flows(WEB, DB, 5432), "forbidden": flows(OUTSIDE, DB, 5432)}
         await site.expect(**checks)
@@ -101,12 +101,12 @@ async def test_during_an_outage_rules_stay_and_the_stored_list_serves_new_pods_a
 @pytest.mark.nftables
 async def test_a_new_agent_does_not_replace_rules_with_those_of_an_older_stored_list():
     async with make_site() as site:
-        await site.trial.start()
+        await site.harness.start()
         await site.start(db := pod("db", DB))
         await eventually(stored_list(site).exists, "the empty list is stored")
         site.put(body := policy("db", app("db")))
         await site.expect(forbidden=flows(OUTSIDE, DB, 80))
-        await site.trial.agent.kill()
+        await site.harness.agent.kill()
         stored_list(site).write_text("[]")  # as if it had died between loading the rules and storing the list
         async with restarted_without_api(site):
             await holds(lambda: packets.run(site.netns(db), "nft", "list", "tables"), "the rules stay", 6)
@@ -119,14 +119,14 @@ async def test_a_new_agent_does_not_replace_rules_with_those_of_an_older_stored_
 async def test_an_agent_that_lost_its_state_keeps_the_rules_until_it_has_read_the_pods_labels():
     async with make_site() as site:
         site.put(policy("db", app("db")))
-        await site.trial.start()
+        await site.harness.start()
         await site.start(db := pod("db", DB, "other"))
         site.label(db, {"app": "db"})  # the sandbox keeps the labels of its start
         await site.expect(forbidden=flows(OUTSIDE, DB, 80))
-        await site.trial.agent.kill()
+        await site.harness.agent.kill()
         shutil.rmtree(stored_list(site).parent)
         site.api.faults.fail(503, path="/pods", count=10_000)
-        await site.trial.start()
+        await site.harness.start()
 
         # Longer than new rules wait for anything else.
         await holds(lambda: packets.run(site.netns(db), "nft", "list", "tables"), "the rules stay", 15)
@@ -164,7 +164,7 @@ async def test_under_traffic_updates_and_crashes_pass_no_forbidden_packet_and_dr
     async with make_site() as site:
         site.put(revision(0, choices))
         await site.start_controller()
-        await site.trial.start()
+        await site.harness.start()
         await site.start(pod("db", DB), pod("web", WEB), pod("other", OTHER))
         await site.expect(allowed=allowed, forbidden=forbidden)
 
@@ -173,8 +173,8 @@ async def test_under_traffic_updates_and_crashes_pass_no_forbidden_packet_and_dr
                 site.put(revision(number, choices))
                 if number % 25 == 12:
                     await asyncio.sleep(choices.uniform(0, 0.15))  # at any step of the update
-                    await site.trial.agent.kill()
-                    await site.trial.agent.start()
+                    await site.harness.agent.kill()
+                    await site.harness.agent.start()
                 await site.expect(allowed=flows(OUTSIDE, DB, 10000 + number)[:1])
             # Now some query is always waiting for its answer, because another policy changes without a pause.
             for number in range(UPDATES + 1, 2 * UPDATES + 1):
@@ -190,4 +190,4 @@ async def test_under_traffic_updates_and_crashes_pass_no_forbidden_packet_and_dr
         assert counts[allowed[0]].sent > 1000
         assert {each: counts[each] for each in allowed if counts[each].received != counts[each].sent} == {}
         assert {each: counts[each] for each in forbidden if counts[each].received} == {}
-        assert site.trial.events("db", "DeviceDrifted") == []
+        assert site.harness.events("db", "DeviceDrifted") == []

@@ -28,7 +28,7 @@ FROM_WEB = app("db") | {"ingress": [{"from": [app("web")]}]}
 async def shared_site():
     async with make_site() as site:
         await site.start_controller()
-        await site.trial.start()
+        await site.harness.start()
         yield site
 
 
@@ -142,22 +142,22 @@ async def test_a_peer_is_let_in_from_its_autoconfigured_addresses_which_are_not_
 
     await eventually(is_settled, "the peer is let in from every address, and the other pod from none", 30)
     assert "no route" not in check(site, "web", "db", 80)[1]
-    (entry,) = site.trial.claim_of("web")["status"]["devices"]
+    (entry,) = site.harness.claim_of("web")["status"]["devices"]
     assert [each.partition("/")[0] for each in entry["networkData"]["ips"]] == addresses(WEB)
 
 
 async def test_the_commands_say_that_a_link_is_open_while_its_rules_cannot_be_loaded(site):
-    db, web, trial = on(LAN, "db", DB, "db"), on(LAN, "web", WEB, "web"), site.trial
+    db, web, harness = on(LAN, "db", DB, "db"), on(LAN, "web", WEB, "web"), site.harness
     await site.start(db, web)
     site.wrap_nft(BROKEN)
     site.put(deny := policy("deny", app("db")))
     site.put(policy("of-others", app("nobody")))
 
-    await trial.until(lambda: check(site, "web", "db", 80)[0] == 4, "the command warns for a dump")
+    await harness.until(lambda: check(site, "web", "db", 80)[0] == 4, "the command warns for a dump")
     assert await outcomes(site, web, db, 80) == {packets.OPEN}
-    await trial.until(lambda: "PolicyNotLoaded" in str(trial.api.list("nodereports")), "the node reports it")
+    await harness.until(lambda: "PolicyNotLoaded" in str(harness.api.list("nodereports")), "the node reports it")
     commands = ("policy check web db 80", "explain pod/db", "status --cluster")
-    checked, explained, status = await asyncio.gather(*(trial.run(*each.split()) for each in commands))
+    checked, explained, status = await asyncio.gather(*(harness.run(*each.split()) for each in commands))
     assert (checked.code, "denied, but see the warning" in checked.out) == (4, True), checked
     for each in (checked, explained, status):
         assert re.search("is open.*No buffer space", " ".join(each.out.split())), each
@@ -168,6 +168,6 @@ async def test_the_commands_say_that_a_link_is_open_while_its_rules_cannot_be_lo
 
     site.wrap_nft(BROKEN)
     site.remove(deny)
-    await trial.until(lambda: check(site, "web", "db", 80)[0] == 4, "the command warns")
+    await harness.until(lambda: check(site, "web", "db", 80)[0] == 4, "the command warns")
     assert "allowed, but see the warning" in check(site, "web", "db", 80)[1]
     assert await outcomes(site, web, db, 80) == {packets.CLOSED}

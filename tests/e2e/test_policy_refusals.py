@@ -32,11 +32,11 @@ async def lose_link(site, holder):
 async def test_a_selected_pod_that_could_bypass_its_rules_waits_unless_it_runs_or_is_a_migrating_guest():
     async with make_site(unenforceable="report") as site:
         site.put(on_ports(5432))
-        await site.trial.start()
+        await site.harness.start()
         await site.start(earlier := pod("earlier", DB, "db"), **ADMIN)
-        await site.trial.agent.terminate()
-        site.trial.configure(pluginConfigs={"policy": {"nft": str(site.program)}})
-        await site.trial.start()
+        await site.harness.agent.terminate()
+        site.harness.configure(pluginConfigs={"policy": {"nft": str(site.program)}})
+        await site.harness.start()
 
         site.create(refused := pod("refused", OTHER, "db"), **ADMIN)
         site.create(labelled("guest", 41, LAUNCHER))
@@ -58,7 +58,7 @@ async def test_a_selected_pod_that_could_bypass_its_rules_waits_unless_it_runs_o
 async def test_a_malformed_annotation_isolates_the_selected_pods():
     async with make_site() as site:
         site.api.create(policy("db", app("db") | {"ingress": [{}]}, networks="lan backup"))
-        await site.trial.start()
+        await site.harness.start()
         await site.start(pod("db", DB), pod("web", WEB))
 
         forbidden, allowed = flows(OUTSIDE, DB, 80), flows(OUTSIDE, WEB, 80)
@@ -69,13 +69,13 @@ async def test_a_malformed_annotation_isolates_the_selected_pods():
 
 async def test_without_the_right_to_read_policies_a_new_pod_waits_although_a_list_is_stored():
     async with make_site() as site:
-        await site.trial.start()
+        await site.harness.start()
         await site.start(web := pod("web", WEB))
-        await eventually((site.trial.node.state_dir / "plugins/policy/policies.json").exists, "the list is stored")
-        await site.trial.agent.terminate()
+        await eventually((site.harness.node.state_dir / "plugins/policy/policies.json").exists, "the list is stored")
+        await site.harness.agent.terminate()
         site.api.faults.fail(403, path=POLICIES, count=10_000)
         site.put(on_ports(5432))
-        await site.trial.start()
+        await site.harness.start()
 
         site.create(pod("db", DB))
         await site.held_back("db", "cannot watch MultiNetworkPolicy")

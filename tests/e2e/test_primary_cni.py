@@ -7,9 +7,9 @@ import pytest_asyncio
 
 from dragoman_kit import netns
 from dragoman_testkit import objects
+from tests.e2e.harness import UPLINK
 from tests.e2e.netfilter import nft, source_seen
 from tests.e2e.setups.primary_cni import POD_NETWORK, SHAPES
-from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
 from tests.support.iproute import ip
 
@@ -31,13 +31,13 @@ def connect_node():
 async def started():
     """A node whose only link is also the parent of the pods' macvlan links."""
     async with workplace() as make:
-        trial = await make()
-        trial.offer_uplink()
+        harness = await make()
+        harness.offer_uplink()
         access = {"linkPlugins": {"nodeAccess": {"enabled": True}}}
-        trial.apply(objects.device_class("reached", objects.manager_is("macvlan"), access))
+        harness.apply(objects.device_class("reached", objects.manager_is("macvlan"), access))
         connect_node()
-        await trial.start()
-        yield trial
+        await harness.start()
+        yield harness
 
 
 @pytest_asyncio.fixture(loop_scope="session")
@@ -96,8 +96,8 @@ async def test_the_node_and_its_ordinary_pods_reach_a_link_with_node_access(node
         nft("delete table ip cluster")
 
 
-async def test_a_first_pod_with_a_gateway_on_cni0_leaves_flannel_working(make_trial):
-    node = await make_trial(deviceManagerConfigs={"bridge": {"bridges": [{"name": "cni0", "create": True}]}})
+async def test_a_first_pod_with_a_gateway_on_cni0_leaves_flannel_working(make_harness):
+    node = await make_harness(deviceManagerConfigs={"bridge": {"bridges": [{"name": "cni0", "create": True}]}})
     node.apply(objects.device_class("gateway", objects.manager_is("bridge"), {"gatewayAddresses": ["198.51.100.1/24"]}))
     node.node.runtime.chained_plugin = SHAPES[FLANNEL]
     connect_node()

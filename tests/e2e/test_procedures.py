@@ -15,56 +15,56 @@ pytestmark = [pytest.mark.kernel, pytest.mark.variation, pytest.mark.asyncio(loo
 PAGE = Path(__file__).parents[2] / "docs/operate/troubleshooting.md"
 
 
-async def logs_debug(trial):
+async def logs_debug(harness):
     """Return whether the start of a new pod is logged in detail."""
-    before = len(trial.agent.log.read_text())
-    name = f"pod{len(trial.api.list('pods'))}"
-    trial.start_pod(name)
-    await trial.running(name)
-    return "DEBUG" in trial.agent.log.read_text()[before:]
+    before = len(harness.agent.log.read_text())
+    name = f"pod{len(harness.api.list('pods'))}"
+    harness.start_pod(name)
+    await harness.running(name)
+    return "DEBUG" in harness.agent.log.read_text()[before:]
 
 
-async def has_level(trial, level):
+async def has_level(harness, level):
     async def is_in_force():
-        shown = await trial.run("config", "show", "--in-force", "-o", "yaml")
+        shown = await harness.run("config", "show", "--in-force", "-o", "yaml")
         return yaml.safe_load(shown.out)["logging"]["level"] == level
 
     await eventually(is_in_force, f"the level is {level}")
 
 
-async def test_a_node_config_turns_debug_logs_on(make_trial):
-    trial = await make_trial(logging={"level": "info"})
-    await trial.start()
-    assert not await logs_debug(trial)
+async def test_a_node_config_turns_debug_logs_on(make_harness):
+    harness = await make_harness(logging={"level": "info"})
+    await harness.start()
+    assert not await logs_debug(harness)
 
     config = yaml.safe_load(re.search(r"## Debug logs.*?```yaml\n(.*?)```", PAGE.read_text(), re.DOTALL)[1])
-    trial.apply(config | {"metadata": {"name": trial.node.name}})
-    await has_level(trial, "debug")
-    assert await logs_debug(trial)
+    harness.apply(config | {"metadata": {"name": harness.node.name}})
+    await has_level(harness, "debug")
+    assert await logs_debug(harness)
 
 
-async def test_a_node_keeps_its_devices_while_a_label_moves_it_to_a_config_with_debug_logs(make_trial, tmp_path):
-    trial = await make_trial(logging={"level": "info"})
-    await trial.start()
+async def test_a_node_keeps_its_devices_while_a_label_moves_it_to_a_config_with_debug_logs(make_harness, tmp_path):
+    harness = await make_harness(logging={"level": "info"})
+    await harness.start()
     settings = {"deviceManagerConfigs": {"dummy": {"count": 9}}}
     for name, operator, more in (("all", "DoesNotExist", {}), ("debug", "Exists", {"logging": {"level": "debug"}})):
         spec = {"nodeSelector": {"matchExpressions": [{"key": "debug", "operator": operator}]}, "spec": settings | more}
-        trial.apply(
+        harness.apply(
             {"apiVersion": "dragoman.dev/v1alpha1", "kind": "ClusterConfig", "metadata": {"name": name}, "spec": spec}
         )
 
-    async with controller(trial.api, tmp_path):
-        await trial.until(lambda: "dummy8" in trial.published(), "the config is applied")
-        await trial.settled()
-        slices, config = trial.slice_versions(), trial.api.get("nodeconfigs", trial.node.name)
+    async with controller(harness.api, tmp_path):
+        await harness.until(lambda: "dummy8" in harness.published(), "the config is applied")
+        await harness.settled()
+        slices, config = harness.slice_versions(), harness.api.get("nodeconfigs", harness.node.name)
         for labels, level in (({"debug": "true"}, "debug"), ({}, "info")):
-            node = trial.api.get("nodes", trial.node.name)
+            node = harness.api.get("nodes", harness.node.name)
             node["metadata"]["labels"] = labels
-            trial.api.update(node)
-            await has_level(trial, level)
-            assert await logs_debug(trial) == (level == "debug")
-        assert trial.slice_versions() == slices
-        assert trial.api.get("nodeconfigs", trial.node.name)["metadata"]["uid"] == config["metadata"]["uid"]
+            harness.api.update(node)
+            await has_level(harness, level)
+            assert await logs_debug(harness) == (level == "debug")
+        assert harness.slice_versions() == slices
+        assert harness.api.get("nodeconfigs", harness.node.name)["metadata"]["uid"] == config["metadata"]["uid"]
 
 
 def plug(name, number):
@@ -74,31 +74,33 @@ def plug(name, number):
     )
 
 
-async def test_replaced_nics_serve_pods_without_a_restart(make_trial):
-    trial = await make_trial()
+async def test_replaced_nics_serve_pods_without_a_restart(make_harness):
+    harness = await make_harness()
     managers = {
         "netdev": {"selectors": [{"ifNames": ["whole0"]}]},
         "macvlan": {"ifaces": [{"parentIfName": "lan0", "count": 2}]},
     }
-    trial.configure(deviceManagerConfigs=managers, pools=[])
-    trial.apply(*(objects.device_class(name, objects.manager_is(name)) for name in managers))
+    harness.configure(deviceManagerConfigs=managers, pools=[])
+    harness.apply(*(objects.device_class(name, objects.manager_is(name)) for name in managers))
     plug("whole0", 1)
     plug("lan0", 2)
-    await trial.start()
+    await harness.start()
     for name in managers:
-        trial.start_pod(name, {"podIfName": "net1"}, objects.request(device_class_name=name))
-    await trial.running(*managers)
+        harness.start_pod(name, {"podIfName": "net1"}, objects.request(device_class_name=name))
+    await harness.running(*managers)
 
-    trial.delete_pod("netdev")
-    await trial.ended("netdev")
+    harness.delete_pod("netdev")
+    await harness.ended("netdev")
     ip("link delete whole0", "link delete lan0")
-    assert "net1" not in trial.pod_links("macvlan")
+    assert "net1" not in harness.pod_links("macvlan")
     plug("whole1", 3)
     plug("lan0", 4)
-    await eventually(lambda: "net1" in trial.pod_links("macvlan"), "the running pod gets a new link")
+    await eventually(lambda: "net1" in harness.pod_links("macvlan"), "the running pod gets a new link")
 
-    trial.reload(deviceManagerConfigs=managers | {"netdev": {"selectors": [{"ifNames": ["whole1"]}]}})
-    await trial.until(lambda: any("whole1" in str(device) for device in trial.published().values()), "it is offered")
-    trial.start_pod("next", {"podIfName": "net1"}, objects.request(device_class_name="netdev"))
-    await trial.running("next")
-    assert trial.pod_links("next")["net1"].mac == "02:00:00:00:07:03"
+    harness.reload(deviceManagerConfigs=managers | {"netdev": {"selectors": [{"ifNames": ["whole1"]}]}})
+    await harness.until(
+        lambda: any("whole1" in str(device) for device in harness.published().values()), "it is offered"
+    )
+    harness.start_pod("next", {"podIfName": "net1"}, objects.request(device_class_name="netdev"))
+    await harness.running("next")
+    assert harness.pod_links("next")["net1"].mac == "02:00:00:00:07:03"

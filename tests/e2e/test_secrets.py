@@ -61,28 +61,28 @@ plugin = (
 """
 
 
-async def test_planted_secrets_reach_no_bundle_log_event_or_status(make_trial):
+async def test_planted_secrets_reach_no_bundle_log_event_or_status(make_harness):
     sections = {"broken": {"password": f"{MARK}4"}, "mistyped": {"password": 9090909}, "absent": {"a": f"{MARK}5"}}
-    trial = await make_trial(pluginConfigs=sections, deviceManagerConfigs={"leaky": {"password": f"{MARK}6"}})
-    thirdparty.install(trial.node.folder / "site", "leaky", LEAKY)
-    trial.environ.update(thirdparty.path(trial.node.folder / "site"), DRAGOMAN_PLUGIN_CONFIGS__ABSENT__B=f"{MARK}7")
-    trial.apply(objects.device_class("leaky", objects.manager_is("leaky")))
-    await trial.start()
-    trial.start_pod("a", request=objects.request(device_class_name="leaky"))
-    await trial.until(lambda: trial.events("a", "FailedPrepare"), "the prepare fails")
-    trial.write_settings(f"{trial.node.settings_file.read_text()}password: *{MARK}8\n")
+    harness = await make_harness(pluginConfigs=sections, deviceManagerConfigs={"leaky": {"password": f"{MARK}6"}})
+    thirdparty.install(harness.node.folder / "site", "leaky", LEAKY)
+    harness.environ.update(thirdparty.path(harness.node.folder / "site"), DRAGOMAN_PLUGIN_CONFIGS__ABSENT__B=f"{MARK}7")
+    harness.apply(objects.device_class("leaky", objects.manager_is("leaky")))
+    await harness.start()
+    harness.start_pod("a", request=objects.request(device_class_name="leaky"))
+    await harness.until(lambda: harness.events("a", "FailedPrepare"), "the prepare fails")
+    harness.write_settings(f"{harness.node.settings_file.read_text()}password: *{MARK}8\n")
 
     async def has_refused_the_file():
-        return "has no anchor" in json.dumps(await trial.agent.ask("overview"))
+        return "has no anchor" in json.dumps(await harness.agent.ask("overview"))
 
     await eventually(has_refused_the_file, "the agent reports the YAML error")
-    bundle = trial.node.folder / "bundle.tar.gz"
-    outputs = await asyncio.gather(trial.run("gather", str(bundle)), trial.run("status"))
+    bundle = harness.node.folder / "bundle.tar.gz"
+    outputs = await asyncio.gather(harness.run("gather", str(bundle)), harness.run("status"))
     with tarfile.open(bundle) as archive:
         places = {each.name: archive.extractfile(each).read().decode() for each in archive}
     gathered = "".join(places.values())
-    places |= {plural: json.dumps(list(trial.api.list(plural))) for plural in ("events", "resourceclaims", "pods")}
-    places |= {"log": trial.agent.log.read_text(), "output": repr(outputs)}
+    places |= {plural: json.dumps(list(harness.api.list(plural))) for plural in ("events", "resourceclaims", "pods")}
+    places |= {"log": harness.agent.log.read_text(), "output": repr(outputs)}
 
     lines = [(name, line) for name, text in places.items() for line in text.splitlines()]
     assert [each for each in lines if MARK in each[1] or "9090909" in each[1]] == []

@@ -26,28 +26,30 @@ def pod(network):
     return body
 
 
-async def test_a_prepare_waits_for_the_fragment_of_a_further_network_and_refuses_a_taken_vlan(make_trial):
-    trial = await make_trial(api=ApiServer(extra=EXTRA_KINDS), deviceManagerConfigs={})
-    trial.apply(*generated("blue", 9, "vlan"), *generated("red", 7))
-    await trial.start()
-    await trial.until(lambda: len(trial.published()) == 2, "both Networks are offered")
-    devices = trial.published()
+async def test_a_prepare_waits_for_the_fragment_of_a_further_network_and_refuses_a_taken_vlan(make_harness):
+    harness = await make_harness(api=ApiServer(extra=EXTRA_KINDS), deviceManagerConfigs={})
+    harness.apply(*generated("blue", 9, "vlan"), *generated("red", 7))
+    await harness.start()
+    await harness.until(lambda: len(harness.published()) == 2, "both Networks are offered")
+    devices = harness.published()
 
     networks, fragments, classes = zip(generated("green", 8), generated("late", 9), strict=True)
-    trial.apply(*networks, *classes, pod("green"), pod("late"))
-    await trial.until(lambda: len(trial.api.list("resourceclaims")) == 2, "the pods are placed")
+    harness.apply(*networks, *classes, pod("green"), pod("late"))
+    await harness.until(lambda: len(harness.api.list("resourceclaims")) == 2, "the pods are placed")
     await asyncio.sleep(1)  # The kubelet has asked by then.
-    trial.apply(*fragments)
+    harness.apply(*fragments)
 
     def failures(name):
-        return trial.events(name, "FailedPrepareDynamicResources")
+        return harness.events(name, "FailedPrepareDynamicResources")
 
-    await trial.until(lambda: failures("late") and (failures("green") or trial.phase("green") == "Running"), "tried")
+    await harness.until(
+        lambda: failures("late") and (failures("green") or harness.phase("green") == "Running"), "tried"
+    )
     assert not [message for message in failures("green") if "does not serve" in message]
     assert all("VLAN 9 on uplink0 is used by" in message for message in failures("late"))
-    assert trial.published() == devices
+    assert harness.published() == devices
 
-    await trial.until(lambda: "network.late." in str(trial.api.list("nodereports")), "the node reports the loser")
-    rows = json.loads((await trial.run("status", "--cluster", "-o", "json")).out)["networks"]
+    await harness.until(lambda: "network.late." in str(harness.api.list("nodereports")), "the node reports the loser")
+    rows = json.loads((await harness.run("status", "--cluster", "-o", "json")).out)["networks"]
     links = {row["name"]: (row["links"] - row["freeLinks"], row["freeLinks"]) for row in rows}
     assert [links[name] for name in ("red", "green", "late")] == [(0, 9998), (1, 9998), (1, 0)]

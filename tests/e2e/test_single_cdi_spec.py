@@ -36,62 +36,62 @@ plugin = Writer(settings_key="namer", create=Namer)
 """
 
 
-async def test_claims_keep_their_specs_when_the_setting_changes_and_the_ledger_is_lost(make_trial):
-    trial = await make_trial(singleCdiSpec=False)
-    thirdparty.install(trial.node.folder / "site", "namer", WRITER_WITH_OWN_SPEC)
-    trial.environ.update(thirdparty.path(trial.node.folder / "site"))
-    await trial.start()
-    trial.start_pod("before")
-    await trial.running("before")
-    trial.reload(singleCdiSpec=True)
-    await eventually(lambda: "settings are reloaded" in trial.agent.log.read_text(), "the setting applies")
+async def test_claims_keep_their_specs_when_the_setting_changes_and_the_ledger_is_lost(make_harness):
+    harness = await make_harness(singleCdiSpec=False)
+    thirdparty.install(harness.node.folder / "site", "namer", WRITER_WITH_OWN_SPEC)
+    harness.environ.update(thirdparty.path(harness.node.folder / "site"))
+    await harness.start()
+    harness.start_pod("before")
+    await harness.running("before")
+    harness.reload(singleCdiSpec=True)
+    await eventually(lambda: "settings are reloaded" in harness.agent.log.read_text(), "the setting applies")
     spec = objects.devices([objects.request("left", count=2), objects.request("right")])
     containers = {side: [{"name": "nic", "request": side}] for side in ("left", "right")}
-    trial.apply(
+    harness.apply(
         objects.template("after", spec), objects.pod("after", templates={"nic": "after"}, containers=containers)
     )
-    await trial.running("after")
+    await harness.running("after")
 
     for side, count in (("left", 2), ("right", 1)):
-        container = trial.node.pods.container("after", side)
+        container = harness.node.pods.container("after", side)
         assert [value for name, value in container.env.items() if name.startswith("DRA_DEVICE_")] == [side] * count
         assert b"hardwareAddress" in container.read(metadata_file(side))
         assert ("CLAIM" in container.env) == (side == "left")
-    assert spec_classes(trial, "before") == ["device", "guard", "metadata", "name"]
-    assert spec_classes(trial, "after") == ["guard", "guard", "guard", "name"]
+    assert spec_classes(harness, "before") == ["device", "guard", "metadata", "name"]
+    assert spec_classes(harness, "after") == ["guard", "guard", "guard", "name"]
 
     def files():
-        return {path.name: path.read_text() for path in trial.node.cdi_dir.glob("[!.]*")}
+        return {path.name: path.read_text() for path in harness.node.cdi_dir.glob("[!.]*")}
 
     written = files()
-    await trial.settled()
-    await trial.agent.kill()
-    shutil.rmtree(trial.node.state_dir)
+    await harness.settled()
+    await harness.agent.kill()
+    shutil.rmtree(harness.node.state_dir)
     for name in written:
-        (trial.node.cdi_dir / name).unlink()
-    await trial.start()
+        (harness.node.cdi_dir / name).unlink()
+    await harness.start()
     await eventually(lambda: files() == written, "the same files are back")
-    await trial.clean()
+    await harness.clean()
     assert files() == {}
 
 
-async def test_a_claim_without_a_spec_yet_exposes_an_old_state_folder(make_trial, tmp_path):
-    trial = await make_trial()
-    trial.node.pods.components.before_sandbox = hold = Hold()
-    await trial.start()
-    shutil.copytree(trial.node.state_dir, tmp_path / "copy")
+async def test_a_claim_without_a_spec_yet_exposes_an_old_state_folder(make_harness, tmp_path):
+    harness = await make_harness()
+    harness.node.pods.components.before_sandbox = hold = Hold()
+    await harness.start()
+    shutil.copytree(harness.node.state_dir, tmp_path / "copy")
     hold.hold("web")
-    trial.start_pod("web", {"podIfName": "net1"})
+    harness.start_pod("web", {"podIfName": "net1"})
     await hold.arrived("web")
-    await trial.settled()
-    assert spec_classes(trial, "web") == []
-    await trial.agent.kill()
-    shutil.rmtree(trial.node.state_dir)
-    shutil.copytree(tmp_path / "copy", trial.node.state_dir)
-    trial.configure(singleCdiSpec=False)
+    await harness.settled()
+    assert spec_classes(harness, "web") == []
+    await harness.agent.kill()
+    shutil.rmtree(harness.node.state_dir)
+    shutil.copytree(tmp_path / "copy", harness.node.state_dir)
+    harness.configure(singleCdiSpec=False)
 
-    await trial.start()
+    await harness.start()
     hold.release("web")
-    await trial.running("web")
-    assert (list(trial.pod_links("web")), spec_classes(trial, "web")) == (["net1"], ["guard"])
-    await trial.clean()
+    await harness.running("web")
+    assert (list(harness.pod_links("web")), spec_classes(harness, "web")) == (["net1"], ["guard"])
+    await harness.clean()

@@ -18,8 +18,8 @@ from dragoman_testkit import netns as namespaces
 from dragoman_testkit import objects
 from dragoman_testkit._dhcp_server import Offer, serving
 from dragoman_testkit.waiting import eventually
+from tests.e2e.harness import UPLINK
 from tests.e2e.setups.source_check import CLASSES, OWN4, OWN6, ROUTER, STATIC, Wire, create, link_of, misjudged
-from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
 from tests.policy import frames, packets
 from tests.policy.frames import arrivals, xdp_socket
@@ -37,14 +37,14 @@ async def node():
             "macvlan": {"ifaces": [{"parentIfName": UPLINK, "count": 16, "shared": True}]},
             "bridge": {"bridges": [{"name": "ports", "ifName": "br0"}]},
         }
-        trial = await make(deviceManagerConfigs=managers, pluginConfigs={"policy": {"enabled": False}})
+        harness = await make(deviceManagerConfigs=managers, pluginConfigs={"policy": {"enabled": False}})
         with namespaces.pod() as machine:
-            trial.wire = Wire(machine)
+            harness.wire = Wire(machine)
             for name, (manager, allowed) in CLASSES.items():
                 demand = {"linkPlugins": {"sourceCheck": allowed}}
-                trial.apply(objects.device_class(name, objects.manager_is(manager), demand))
-            await trial.start()
-            yield trial
+                harness.apply(objects.device_class(name, objects.manager_is(manager), demand))
+            await harness.start()
+            yield harness
 
 
 @pytest_asyncio.fixture(loop_scope="session", autouse=True)

@@ -17,8 +17,8 @@ from dragoman_multus._migration.convert import Options, convert
 from dragoman_network.translate import translate
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox.apiserver import ApiServer
+from tests.e2e.harness import UPLINK
 from tests.e2e.setups import multus
-from tests.e2e.trial import UPLINK
 from tests.objects.addresses import address_pool
 from tests.policy import sites
 
@@ -107,47 +107,47 @@ def neighbour():
     return [objects.claim("named", spec), objects.pod("neighbour", claims={"nic": "named"})]
 
 
-async def start_node(make_trial, folder, network, *, has_uplink):
+async def start_node(make_harness, folder, network, *, has_uplink):
     binary = folder / "ipam"
     binary.write_text(IPAM_PLUGIN)
     binary.chmod(0o755)
     has_policy = any(body["kind"] == "MultiNetworkPolicy" for body in network)
-    trial = await make_trial(
+    harness = await make_harness(
         api=ApiServer(extra=sites.KINDS if has_policy else ()),
         pluginConfigs={"cniIpam": {"networks": [{"name": "lan", "binary": str(binary)}]}},
     )
     if has_uplink:
-        trial.offer_uplink()
-    trial.apply(*network)
-    await trial.start()
-    await trial.running(*(body["metadata"]["name"] for body in network if body["kind"] == "Pod"))
+        harness.offer_uplink()
+    harness.apply(*network)
+    await harness.start()
+    await harness.running(*(body["metadata"]["name"] for body in network if body["kind"] == "Pod"))
 
     # Once a pod with a link runs, the agent has all that it reads only at its own start.
-    trial.start_pod("earlier", request=objects.request("net", "dummy"))
-    await trial.running("earlier")
-    await trial.attached("earlier")
+    harness.start_pod("earlier", request=objects.request("net", "dummy"))
+    await harness.running("earlier")
+    await harness.attached("earlier")
 
     # A fragment's devices are published after the others. Until then the pod would wait for the scheduler.
     if any(body["kind"] == "ConfigFragment" for body in network):
-        await trial.until(lambda: any(map(is_macvlan, trial.published().values())), "the fragment is applied")
-    await trial.settled()
-    return trial
+        await harness.until(lambda: any(map(is_macvlan, harness.published().values())), "the fragment is applied")
+    await harness.settled()
+    return harness
 
 
 def is_macvlan(device):
     return device["attributes"]["deviceManager"] == {"string": "macvlan"}
 
 
-def answer_only(trial, requests):
+def answer_only(harness, requests):
     for (verb, resource), count in requests.items():
-        trial.api.faults.spare(verb=verb, path=PATH_PARTS.get(resource, f"/{resource}"), count=count)
-    trial.api.faults.hang(count=sys.maxsize)
+        harness.api.faults.spare(verb=verb, path=PATH_PARTS.get(resource, f"/{resource}"), count=count)
+    harness.api.faults.hang(count=sys.maxsize)
 
 
-def received(trial):
+def received(harness):
     """Count the requests by verb and resource."""
     counts = Counter()
-    for verb, path in trial.api.requests:
+    for verb, path in harness.api.requests:
         segments = path.split("/")[3 if path.startswith("/api/") else 4 :]
         if len(segments) > 2 and segments[0] == "namespaces":
             segments = segments[2:]
@@ -155,31 +155,31 @@ def received(trial):
     return counts
 
 
-async def starts_in_time(trial):
+async def starts_in_time(harness):
     try:
         async with asyncio.timeout(REQUEST_TIMEOUT):
-            await trial.running("web")
+            await harness.running("web")
     except TimeoutError:
         return False
     return True
 
 
 @pytest.mark.parametrize("kind", WAITS_FOR)
-async def test_a_pod_waits_only_for_the_listed_requests(make_trial, tmp_path, kind):
+async def test_a_pod_waits_only_for_the_listed_requests(make_harness, tmp_path, kind):
     listed = Counter(WAITS_FOR[kind])
     *network, pod = manifests(kind)
 
     # A missing entry delays the pod every time, which a busy machine does not.
     for _attempt in range(3):
-        trial = await start_node(make_trial, tmp_path, network, has_uplink=kind == "static address")
-        before = received(trial)
-        answer_only(trial, listed)
-        trial.apply(pod)
-        has_started = await starts_in_time(trial)
-        sent = received(trial) - before
+        harness = await start_node(make_harness, tmp_path, network, has_uplink=kind == "static address")
+        before = received(harness)
+        answer_only(harness, listed)
+        harness.apply(pod)
+        has_started = await starts_in_time(harness)
+        sent = received(harness) - before
         if has_started:
             break
-        await trial.agent.kill()
+        await harness.agent.kill()
 
     assert has_started, f"the pod waits for one of these requests, which are not in the table: {dict(sent - listed)}"
     assert dict(listed - sent) == {}, "the table has requests that are not sent"

@@ -9,117 +9,117 @@ from dragoman_testkit import objects
 from dragoman_testkit.objects import DRIVER
 from dragoman_testkit.sandbox.pods import Hold
 from dragoman_testkit.waiting import eventually
-from tests.e2e.trial import MakeTrial, Trial
+from tests.e2e.harness import Harness, MakeHarness
 
 
-def files(trial: Trial) -> dict[str, bytes]:
+def files(harness: Harness) -> dict[str, bytes]:
     """Read all CDI specs and metadata."""
-    return {str(path): path.read_bytes() for path in sorted(trial.node.cdi_dir.rglob("*")) if path.is_file()}
+    return {str(path): path.read_bytes() for path in sorted(harness.node.cdi_dir.rglob("*")) if path.is_file()}
 
 
-def versions(trial: Trial) -> dict[str, str]:
+def versions(harness: Harness) -> dict[str, str]:
     """Return UID to resource version of each claim."""
-    return {c["metadata"]["uid"]: c["metadata"]["resourceVersion"] for c in trial.api.list("resourceclaims")}
+    return {c["metadata"]["uid"]: c["metadata"]["resourceVersion"] for c in harness.api.list("resourceclaims")}
 
 
-async def test_a_restart_changes_nothing_of_what_pods_have(make_trial: MakeTrial) -> None:
-    trial = await make_trial()
-    trial.agent.forked = False  # what it publishes must not depend on its hash seed
-    trial.offer_uplink()
-    await trial.start()
-    trial.start_pod("red", {"podIfName": "net1", "addresses": ["192.0.2.1/24"]})
-    trial.start_pod("blue", request=objects.request(device_class_name="uplink"))
-    await trial.running("red", "blue")
-    await trial.settled()
-    before = (trial.slice_versions(), trial.pod_links("red"), trial.pod_links("blue"), files(trial))
-    links, rows = trial.host_links(), await trial.agent.ask("allocations")
-    claims = versions(trial)
+async def test_a_restart_changes_nothing_of_what_pods_have(make_harness: MakeHarness) -> None:
+    harness = await make_harness()
+    harness.agent.forked = False  # what it publishes must not depend on its hash seed
+    harness.offer_uplink()
+    await harness.start()
+    harness.start_pod("red", {"podIfName": "net1", "addresses": ["192.0.2.1/24"]})
+    harness.start_pod("blue", request=objects.request(device_class_name="uplink"))
+    await harness.running("red", "blue")
+    await harness.settled()
+    before = (harness.slice_versions(), harness.pod_links("red"), harness.pod_links("blue"), files(harness))
+    links, rows = harness.host_links(), await harness.agent.ask("allocations")
+    claims = versions(harness)
 
-    assert await trial.agent.terminate() == 0
-    await trial.node.kubelet.deregistered(DRIVER)
-    sockets = [path for path in trial.node.folder.rglob("*.sock") if path.name not in ("nri.sock", "kubelet.sock")]
+    assert await harness.agent.terminate() == 0
+    await harness.node.kubelet.deregistered(DRIVER)
+    sockets = [path for path in harness.node.folder.rglob("*.sock") if path.name not in ("nri.sock", "kubelet.sock")]
     assert sockets == []
-    assert (trial.slice_versions(), trial.pod_links("red"), trial.pod_links("blue"), files(trial)) == before
-    assert trial.host_links() == links
+    assert (harness.slice_versions(), harness.pod_links("red"), harness.pod_links("blue"), files(harness)) == before
+    assert harness.host_links() == links
 
-    for path in trial.node.cdi_dir.iterdir():
+    for path in harness.node.cdi_dir.iterdir():
         path.unlink()  # as a reboot does
-    await trial.start()
-    assert await trial.agent.ask("allocations") == rows
-    assert (trial.slice_versions(), trial.pod_links("red"), trial.pod_links("blue"), files(trial)) == before
-    assert versions(trial) == claims
-    await trial.clean()
-    assert trial.slice_versions() == before[0]
-    assert await trial.agent.terminate() == 0
+    await harness.start()
+    assert await harness.agent.ask("allocations") == rows
+    assert (harness.slice_versions(), harness.pod_links("red"), harness.pod_links("blue"), files(harness)) == before
+    assert versions(harness) == claims
+    await harness.clean()
+    assert harness.slice_versions() == before[0]
+    assert await harness.agent.terminate() == 0
 
 
 @pytest.mark.variation
-async def test_the_registration_goes_first_and_calls_in_progress_are_answered(make_trial: MakeTrial) -> None:
-    trial = await make_trial()
-    slow = trial.script("slow")
-    await trial.start()
+async def test_the_registration_goes_first_and_calls_in_progress_are_answered(make_harness: MakeHarness) -> None:
+    harness = await make_harness()
+    slow = harness.script("slow")
+    await harness.start()
     slow.play(setup_device="block")
-    trial.start_pod("slow", request=objects.request(device_class_name="slow"))
+    harness.start_pod("slow", request=objects.request(device_class_name="slow"))
     await eventually(lambda: slow.calls("setup_device") == 1, "a prepare is in progress")
-    registration = trial.node.kubelet.root / "plugins_registry" / f"{DRIVER}-reg.sock"
-    served = trial.node.kubelet.root / "plugins" / DRIVER / "dra.sock"
-    trial.agent.send(signal.SIGTERM)
+    registration = harness.node.kubelet.root / "plugins_registry" / f"{DRIVER}-reg.sock"
+    served = harness.node.kubelet.root / "plugins" / DRIVER / "dra.sock"
+    harness.agent.send(signal.SIGTERM)
     await eventually(lambda: not registration.exists(), "the registration socket is gone")
     assert served.exists()
     slow.play()
-    assert await trial.agent.wait() == 0
+    assert await harness.agent.wait() == 0
     assert not served.exists()
-    assert "kubelet calls are still running" not in trial.agent.log.read_text()
-    await trial.start()
-    await trial.running("slow")
+    assert "kubelet calls are still running" not in harness.agent.log.read_text()
+    await harness.start()
+    await harness.running("slow")
     assert slow.calls("setup_device") == 1
-    await trial.clean()
+    await harness.clean()
 
 
 @pytest.mark.variation
 async def test_an_agent_that_starts_without_api_server_serves_what_it_knows_and_writes_pending_status(
-    make_trial: MakeTrial,
+    make_harness: MakeHarness,
 ) -> None:
-    trial = await make_trial()
-    trial.node.pods.components.before_sandbox = hold = Hold()
-    await trial.start()
+    harness = await make_harness()
+    harness.node.pods.components.before_sandbox = hold = Hold()
+    await harness.start()
     hold.hold("unreported")
     for name in ("unreported", "ending"):
-        trial.start_pod(name, {"podIfName": "net1"})
-    await trial.running("ending")
+        harness.start_pod(name, {"podIfName": "net1"})
+    await harness.running("ending")
     await hold.arrived("unreported")
-    slices = trial.slice_versions()
-    await trial.api.stop()
+    slices = harness.slice_versions()
+    await harness.api.stop()
     hold.release("unreported")
-    await trial.running("unreported")
+    await harness.running("unreported")
 
-    await trial.agent.kill()
-    await trial.agent.start()
-    trial.delete_pod("ending")
-    await trial.ended("ending")
-    assert "net1" in trial.pod_links("unreported")
+    await harness.agent.kill()
+    await harness.agent.start()
+    harness.delete_pod("ending")
+    await harness.ended("ending")
+    assert "net1" in harness.pod_links("unreported")
 
-    await trial.api.start()
-    await trial.attached("unreported")
-    trial.start_pod("new")
-    await trial.running("new")
-    await trial.clean()
-    assert trial.slice_versions() == slices
+    await harness.api.start()
+    await harness.attached("unreported")
+    harness.start_pod("new")
+    await harness.running("new")
+    await harness.clean()
+    assert harness.slice_versions() == slices
 
 
 @pytest.mark.variation
-async def test_an_agent_that_starts_without_runtime_prepares_and_is_not_ready(make_trial: MakeTrial) -> None:
-    trial = await make_trial()
-    await trial.node.runtime.nri.stop()
-    await trial.agent.launch()
-    await trial.node.kubelet.registered(DRIVER)
-    await trial.until(lambda: bool(trial.published()), "the devices are published")
-    trial.start_pod("early", {"podIfName": "net1"})
-    await trial.until(lambda: "/guard=" in trial.waits("early"), "its container waits for the guard")
-    status = await trial.run("agent", "status")
+async def test_an_agent_that_starts_without_runtime_prepares_and_is_not_ready(make_harness: MakeHarness) -> None:
+    harness = await make_harness()
+    await harness.node.runtime.nri.stop()
+    await harness.agent.launch()
+    await harness.node.kubelet.registered(DRIVER)
+    await harness.until(lambda: bool(harness.published()), "the devices are published")
+    harness.start_pod("early", {"podIfName": "net1"})
+    await harness.until(lambda: "/guard=" in harness.waits("early"), "its container waits for the guard")
+    status = await harness.run("agent", "status")
     assert status.code == 1
     assert "no NRI socket" in json.loads(status.out)["reason"]
-    await trial.node.runtime.nri.start()
-    await trial.running("early")
-    await trial.agent.ready()
-    await trial.clean()
+    await harness.node.runtime.nri.start()
+    await harness.running("early")
+    await harness.agent.ready()
+    await harness.clean()

@@ -9,7 +9,7 @@ from dragoman_multus._controller.definitions import evaluate
 from dragoman_multus._controller.settings import MultusSettings
 from dragoman_testkit import objects
 from tests.e2e import tenants
-from tests.e2e.trial import UPLINK
+from tests.e2e.harness import UPLINK
 
 pytestmark = pytest.mark.variation
 
@@ -17,12 +17,12 @@ SEEDS = range(int(os.environ.get("DRAGOMAN_TENANT_SEEDS", "1")))
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-async def test_no_accepted_definition_reaches_a_parent_or_address_outside_its_rule(make_trial, seed):
+async def test_no_accepted_definition_reaches_a_parent_or_address_outside_its_rule(make_harness, seed):
     generated = tenants.generate(seed, tenants.PLAIN_KINDS, 12)
-    trial = await make_trial()
+    harness = await make_harness()
     tenants.cable(generated, filtering=False)
-    await trial.start()
-    assert await tenants.breaches(trial, generated) == []
+    await harness.start()
+    assert await tenants.breaches(harness, generated) == []
 
 
 def fragment(name, created, **config):
@@ -31,26 +31,26 @@ def fragment(name, created, **config):
     return evaluate(body, MultusSettings(namespaces=("default",)), objects.DRIVER).objects[0]
 
 
-async def test_the_older_definition_keeps_its_parent_although_its_fragment_is_newer(make_trial):
+async def test_the_older_definition_keeps_its_parent_although_its_fragment_is_newer(make_harness):
     def offered():
-        modes = (each["attributes"].get("mode") for each in trial.published().values())
+        modes = (each["attributes"].get("mode") for each in harness.published().values())
         return {each["string"] for each in modes if each}
 
-    trial = await make_trial()
-    trial.apply(fragment("experiment", "2021-01-01T00:00:00Z", mode="passthru"))
-    await trial.start()
-    await trial.until(lambda: offered() == {"passthru"}, "the only definition is offered")
+    harness = await make_harness()
+    harness.apply(fragment("experiment", "2021-01-01T00:00:00Z", mode="passthru"))
+    await harness.start()
+    await harness.until(lambda: offered() == {"passthru"}, "the only definition is offered")
 
-    trial.apply(first := fragment("production", "2020-01-01T00:00:00Z"))
-    await trial.until(lambda: offered() == {"bridge"}, "the older definition takes over")
+    harness.apply(first := fragment("production", "2020-01-01T00:00:00Z"))
+    await harness.until(lambda: offered() == {"bridge"}, "the older definition takes over")
 
-    trial.apply(fragment("production", "2020-01-01T00:00:00Z", mode="vepa"))
-    trial.api.delete("configfragments", first["metadata"]["name"])
-    await trial.until(lambda: offered() == {"vepa"}, "it keeps the parent after an edit")
+    harness.apply(fragment("production", "2020-01-01T00:00:00Z", mode="vepa"))
+    harness.api.delete("configfragments", first["metadata"]["name"])
+    await harness.until(lambda: offered() == {"vepa"}, "it keeps the parent after an edit")
 
-    await trial.agent.kill()
-    await trial.api.stop()
-    await trial.agent.start()
-    devices = [each["device"] for each in await trial.agent.ask("devices") if each["device"].startswith("macvlan")]
-    await trial.api.start()
-    assert devices == [name for name in trial.published() if name.startswith("macvlan")] != []
+    await harness.agent.kill()
+    await harness.api.stop()
+    await harness.agent.start()
+    devices = [each["device"] for each in await harness.agent.ask("devices") if each["device"].startswith("macvlan")]
+    await harness.api.start()
+    assert devices == [name for name in harness.published() if name.startswith("macvlan")] != []

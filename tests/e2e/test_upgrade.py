@@ -19,12 +19,12 @@ from tests.support.forks import ForkedAgent
 
 async def serving(make):
     """Return a node whose agent has given a device of the scripted manager to a pod."""
-    trial = await make(podUid=str(uuid.uuid4()), logging={"level": "info"})
-    trial.script("odd")
-    await trial.start()
-    trial.start_pod("before", request=objects.request(device_class_name="odd"))
-    await trial.running("before")
-    return trial
+    harness = await make(podUid=str(uuid.uuid4()), logging={"level": "info"})
+    harness.script("odd")
+    await harness.start()
+    harness.start_pod("before", request=objects.request(device_class_name="odd"))
+    await harness.running("before")
+    return harness
 
 
 @pytest_asyncio.fixture(loop_scope="session", scope="module")
@@ -33,38 +33,40 @@ async def node():
         yield await serving(make)
 
 
-async def old_is_ready(trial):
-    return (await readiness(trial.settings()["podUid"]))[0]
+async def old_is_ready(harness):
+    return (await readiness(harness.settings()["podUid"]))[0]
 
 
-async def shown(trial):
+async def shown(harness):
     """Return what the serving agent's status says about an upgrade."""
-    problems = (await trial.agent.ask("overview"))["problems"]
+    problems = (await harness.agent.ask("overview"))["problems"]
     return "\n".join(each["message"] for each in problems if each["reason"] == "UpgradeBlocked")
 
 
-async def is_refused(trial, new, *causes, in_status=True):
+async def is_refused(harness, new, *causes, in_status=True):
     """Any one cause keeps an agent waiting. A start takes seconds, so each agent is given several independent ones."""
 
     def named(text):
         return all(cause in text for cause in causes)
 
     async def status_names_them():
-        return named(await shown(trial))
+        return named(await shown(harness))
 
     async def status_is_clear():
-        return not await shown(trial)
+        return not await shown(harness)
 
-    slices = trial.slice_versions()
+    slices = harness.slice_versions()
     try:
         await new.waits(*causes)
-        await trial.until(lambda: named("\n".join(trial.events(trial.node.name, "UpgradeBlocked"))), "events say why")
+        await harness.until(
+            lambda: named("\n".join(harness.events(harness.node.name, "UpgradeBlocked"))), "events say why"
+        )
         if in_status:
             await eventually(status_names_them, "the serving agent says why")
     finally:
         await new.process.close()
     await eventually(status_is_clear, "the problem goes with the new agent")
-    assert (handovers(trial.agent), await old_is_ready(trial), trial.slice_versions()) == (0, True, slices)
+    assert (handovers(harness.agent), await old_is_ready(harness), harness.slice_versions()) == (0, True, slices)
 
 
 async def test_other_wrong_paths_and_another_driver_name(node):
@@ -132,17 +134,17 @@ async def test_a_wrong_api_server_and_cdi_folder_and_a_manager_that_cannot_be_lo
 
 
 @pytest.mark.variation
-async def test_an_agent_on_its_last_good_settings_waits_until_the_file_is_corrected(make_trial):
-    trial = await serving(make_trial)
-    file, new = trial.node.settings_file, NewAgent(trial)
+async def test_an_agent_on_its_last_good_settings_waits_until_the_file_is_corrected(make_harness):
+    harness = await serving(make_harness)
+    file, new = harness.node.settings_file, NewAgent(harness)
     # Both pods read one ConfigMap, so the old agent refuses the file too.
-    new.process = ForkedAgent(settings=file, log=new.process.log, control=trial.node.folder / "run" / "control.sock")
-    new.process.environ.update(trial.environ, DRAGOMAN_POD_UID=new.uid)
+    new.process = ForkedAgent(settings=file, log=new.process.log, control=harness.node.folder / "run" / "control.sock")
+    new.process.environ.update(harness.environ, DRAGOMAN_POD_UID=new.uid)
     correct = file.read_text()
-    trial.configure(inventroy={})
+    harness.configure(inventroy={})
     try:
         await new.waits("running on the last good settings", "inventroy")
-        assert (handovers(trial.agent), await old_is_ready(trial)) == (0, True)
+        assert (handovers(harness.agent), await old_is_ready(harness)) == (0, True)
 
         file.write_text(correct)
         await new.process.ready()
@@ -151,56 +153,56 @@ async def test_an_agent_on_its_last_good_settings_waits_until_the_file_is_correc
 
 
 @pytest.mark.variation
-async def test_a_new_agent_that_crashes_does_not_take_over_again_at_once(make_trial):
-    trial = await serving(make_trial)
-    new = NewAgent(trial)
+async def test_a_new_agent_that_crashes_does_not_take_over_again_at_once(make_harness):
+    harness = await serving(make_harness)
+    new = NewAgent(harness)
     await new.process.start()
-    assert await old_is_ready(trial)
+    assert await old_is_ready(harness)
 
     await new.process.kill()
-    await trial.agent.ready()
+    await harness.agent.ready()
     await new.waits("gave the node back after takeover 1, because it exited")
 
-    trial.start_pod("after")
-    await trial.running("after")
-    assert (handovers(trial.agent), trial.events("after")) == (1, [])
+    harness.start_pod("after")
+    await harness.running("after")
+    assert (handovers(harness.agent), harness.events("after")) == (1, [])
     await new.process.close()
-    await NewAgent(trial).process.start()  # the pod of a corrected upgrade does not wait
+    await NewAgent(harness).process.start()  # the pod of a corrected upgrade does not wait
 
 
 @pytest.mark.variation
-async def test_a_new_agent_that_fails_after_the_handover_gives_the_node_back(make_trial):
-    trial = await serving(make_trial)
-    trial.odd.play(recover_devices="raise")
-    new = NewAgent(trial)
+async def test_a_new_agent_that_fails_after_the_handover_gives_the_node_back(make_harness):
+    harness = await serving(make_harness)
+    harness.odd.play(recover_devices="raise")
+    new = NewAgent(harness)
     await new.process.launch()
-    await eventually(lambda: trial.odd.calls("recover_devices") == 2, "the new agent recovers")
+    await eventually(lambda: harness.odd.calls("recover_devices") == 2, "the new agent recovers")
     await eventually(lambda: "giving the node back" in new.process.log.read_text(), "it gives up")
-    trial.odd.play()
+    harness.odd.play()
 
     assert await new.process.wait() == 1
-    await trial.agent.ready()
+    await harness.agent.ready()
     await new.waits("odd could not recover its devices")
 
 
 @pytest.mark.variation
-async def test_a_good_agent_replaces_one_that_is_not_ready(make_trial):
-    trial = await make_trial()
-    right = trial.settings()["paths"]
-    trial.configure(paths=right | {"nriSocket": str(trial.node.folder / "wrong.sock")})
-    await trial.agent.launch()
-    await trial.until(trial.published, "the old agent is active")
+async def test_a_good_agent_replaces_one_that_is_not_ready(make_harness):
+    harness = await make_harness()
+    right = harness.settings()["paths"]
+    harness.configure(paths=right | {"nriSocket": str(harness.node.folder / "wrong.sock")})
+    await harness.agent.launch()
+    await harness.until(harness.published, "the old agent is active")
 
-    await NewAgent(trial, {"nriSocket": right["nriSocket"]}).process.start()
+    await NewAgent(harness, {"nriSocket": right["nriSocket"]}).process.start()
 
 
 @pytest.mark.variation
-async def test_a_problem_that_the_old_agent_has_too_does_not_hold_an_upgrade_up(make_trial):
-    trial = await serving(make_trial)
-    await trial.node.runtime.nri.stop()
-    new = NewAgent(trial)
+async def test_a_problem_that_the_old_agent_has_too_does_not_hold_an_upgrade_up(make_harness):
+    harness = await serving(make_harness)
+    await harness.node.runtime.nri.stop()
+    new = NewAgent(harness)
     await new.process.launch()
     await eventually(lambda: "agent is active" in new.process.log.read_text(), "the new agent takes over")
 
-    await trial.node.runtime.nri.start()
+    await harness.node.runtime.nri.start()
     await new.process.ready()

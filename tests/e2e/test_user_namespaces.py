@@ -7,18 +7,18 @@ from dragoman_testkit import objects
 pytestmark = pytest.mark.variation
 
 
-async def test_only_a_pod_without_a_user_namespace_mounts_nsfs(make_trial):
-    trial = await make_trial()
-    await trial.start()
-    trial.start_pod("plain")
+async def test_only_a_pod_without_a_user_namespace_mounts_nsfs(make_harness):
+    harness = await make_harness()
+    await harness.start()
+    harness.start_pod("plain")
     mapped = objects.pod("mapped", templates={"nic": "plain"})
     mapped["spec"]["hostUsers"] = False
-    trial.apply(mapped)
+    harness.apply(mapped)
 
     async def guard_file_system(pod):
-        await trial.running(pod)
-        return await trial.node.pods.container(pod, "app").exec("sh", "-c", "stat -f -c %T /run/dragoman/netns/*")
+        await harness.running(pod)
+        return await harness.node.pods.container(pod, "app").exec("sh", "-c", "stat -f -c %T /run/dragoman/netns/*")
 
     assert await guard_file_system("plain") == "nsfs\n"
     assert await guard_file_system("mapped") != "nsfs\n"
-    await trial.clean()
+    await harness.clean()

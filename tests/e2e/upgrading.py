@@ -12,16 +12,16 @@ from dragoman_testkit.waiting import eventually
 class NewAgent:
     """``paths`` and ``settings`` are what differs from the old agent. A relative path is in the node's folder."""
 
-    def __init__(self, trial, paths=(), **settings):
+    def __init__(self, harness, paths=(), **settings):
         self.uid = str(uuid.uuid4())
-        changed = {key: str(trial.node.folder / path) for key, path in dict(paths).items()}
-        paths = trial.settings()["paths"] | changed
-        self.process = trial.another_agent(self.uid[:8], podUid=self.uid, paths=paths, **settings)
-        self._trial = trial
+        changed = {key: str(harness.node.folder / path) for key, path in dict(paths).items()}
+        paths = harness.settings()["paths"] | changed
+        self.process = harness.another_agent(self.uid[:8], podUid=self.uid, paths=paths, **settings)
+        self._harness = harness
 
     def run_under(self, *command):
         """Start the agent through a command that executes its further arguments."""
-        wrapper = self._trial.node.folder / f"{self.uid}.sh"
+        wrapper = self._harness.node.folder / f"{self.uid}.sh"
         wrapper.write_text(f'#!/bin/sh\nexec {shlex.join([*map(str, command), sys.executable])} "$@"\n')
         wrapper.chmod(0o755)
         self.process.python = str(wrapper)

@@ -8,7 +8,7 @@ from contextlib import AsyncExitStack, asynccontextmanager
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit import netns
 from dragoman_testkit.sandbox import kernel
-from tests.e2e.trial import UPLINK, MakeTrial, trials
+from tests.e2e.harness import UPLINK, MakeHarness, harnesses
 
 
 @asynccontextmanager
@@ -26,7 +26,7 @@ async def private_host() -> AsyncIterator[str]:
 
 
 @asynccontextmanager
-async def workplace() -> AsyncIterator[MakeTrial]:
+async def workplace() -> AsyncIterator[MakeHarness]:
     """Make nodes in a network namespace that is the host's as long as this lasts."""
     async with private_host() as link_kind, AsyncExitStack() as stack:
-        yield trials(stack, link_kind)
+        yield harnesses(stack, link_kind)

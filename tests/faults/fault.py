@@ -7,10 +7,10 @@ from collections.abc import AsyncGenerator, Awaitable, Callable, Mapping, Sequen
 from dataclasses import dataclass, field
 from typing import Any
 
-from tests.e2e.trial import Trial
+from tests.e2e.harness import Harness
 from tests.faults import signals
 
-type Read = Callable[[Trial], Awaitable[list[str]]]
+type Read = Callable[[Harness], Awaitable[list[str]]]
 type Script = Callable[[Any], AsyncGenerator[None]]
 
 SIGNALS: Mapping[str, Read] = {
@@ -75,24 +75,24 @@ class Times:
     clear: float
 
 
-async def check(row: Fault, trial: Trial, limit: float, keep_for: float = 0) -> Times:
+async def check(row: Fault, harness: Harness, limit: float, keep_for: float = 0) -> Times:
     """Cause the fault, keep it for some seconds, and fix it. ``limit`` is for showing, and again for clearing."""
-    async with contextlib.aclosing(row.script(trial)) as script:
+    async with contextlib.aclosing(row.script(harness)) as script:
         await anext(script)
         caused = time.monotonic()
-        await _shown(row, trial, caused + limit)
+        await _shown(row, harness, caused + limit)
         shown = time.monotonic()
         if keep_for:
             await asyncio.sleep(keep_for)
-            await _shown(row, trial, time.monotonic() + limit)
+            await _shown(row, harness, time.monotonic() + limit)
         fixing = time.monotonic()
         await anext(script, None)
         await asyncio.sleep(fixing + row.hold - time.monotonic())
-        await cleared(trial, fixing + row.hold + limit)
+        await cleared(harness, fixing + row.hold + limit)
     return Times(shown - caused, time.monotonic() - fixing - row.hold)
 
 
-async def _shown(row: Fault, trial: Trial, deadline: float) -> None:
+async def _shown(row: Fault, harness: Harness, deadline: float) -> None:
     failures = []
     for name, standard in SIGNALS.items():
         stand_in = row.instead.get(name)
@@ -101,7 +101,7 @@ async def _shown(row: Fault, trial: Trial, deadline: float) -> None:
         def missing(lines: list[str], wanted: list[Sequence[str]] = wanted) -> list[Sequence[str]]:
             return [words for words in wanted if not any(all(word in line for word in words) for line in lines)]
 
-        lines = await _poll(stand_in.read if stand_in else standard, trial, missing, deadline)
+        lines = await _poll(stand_in.read if stand_in else standard, harness, missing, deadline)
         if missing(lines):
             failures.append(f"{name} does not show {missing(lines)}, but {lines}")
     assert not failures, "\n".join(failures)
@@ -116,19 +116,19 @@ def _wanted(row: Fault, signal: str) -> list[Sequence[str]]:
     return [[f"{row.reason}: ", *row.words]]
 
 
-async def cleared(trial: Trial, deadline: float) -> None:
+async def cleared(harness: Harness, deadline: float) -> None:
     """Wait until nothing at all is reported as wrong. Events stay, as the record of what happened."""
     failures = []
     for name, read in {**SIGNALS, "event": signals.conditions}.items():
-        if lines := await _poll(read, trial, bool, deadline):
+        if lines := await _poll(read, harness, bool, deadline):
             failures.append(f"{name} still shows {lines}")
     assert not failures, "\n".join(failures)
 
 
-async def _poll(read: Read, trial: Trial, is_pending: Callable[[list[str]], object], deadline: float) -> list[str]:
+async def _poll(read: Read, harness: Harness, is_pending: Callable[[list[str]], object], deadline: float) -> list[str]:
     while True:
         started = time.monotonic()
-        if not is_pending(lines := await read(trial)) or started > deadline:
+        if not is_pending(lines := await read(harness)) or started > deadline:
             return lines
         # A command costs a tenth of a second. On a busy machine it must leave the agent its share.
         await asyncio.sleep(max(_POLL, min(2 * (time.monotonic() - started), 2)))

@@ -17,7 +17,7 @@ from dragoman_testkit.sandbox.kubelet import Timings
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
 from dragoman_testkit.sandbox.runtime import NriOptions
 from plugins.addresses.tests.integration.whereabouts import KINDS
-from tests.e2e.trial import LIMITS, UPLINK, Trial
+from tests.e2e.harness import LIMITS, UPLINK, Harness
 from tests.e2e.workplace import private_host
 from tests.faults.processes import Daemon
 from tests.faults.signals import CONTROLLER_PORT
@@ -40,7 +40,7 @@ def add_nics(*names: str) -> None:
         ip(f"link add {name} up type veth peer name {name}-wire", f"link set {name}-wire up")
 
 
-class Node(Trial):
+class Node(Harness):
     """Has the managers ``dummy`` and ``odd`` (scripted), and a device class for each manager.
 
     ``resources`` are released after the row.

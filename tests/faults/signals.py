@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from prometheus_client.parser import text_string_to_metric_families
 
 from dragoman_hookspecs import JsonObject
-from tests.e2e.trial import Trial
+from tests.e2e.harness import Harness
 from tests.support.forks import Output
 
 AGENT_PORT, CONTROLLER_PORT = 9473, 8080
@@ -21,24 +21,24 @@ _BAD_IF_SET = (
 _GOOD_LABELS = {"Healthy", "Unknown", "applied"}
 
 
-async def node_status(trial: Trial) -> list[str]:
+async def node_status(harness: Harness) -> list[str]:
     """Run ``dragoman status`` on the node."""
-    return _problems(await trial.run("status", "--node", "-o", "json"))
+    return _problems(await harness.run("status", "--node", "-o", "json"))
 
 
-async def cluster_status(trial: Trial) -> list[str]:
+async def cluster_status(harness: Harness) -> list[str]:
     """Run ``dragoman status --cluster`` as on a laptop: with a kubeconfig, and without the node's settings."""
-    (laptop := trial.node.folder / "laptop").mkdir(exist_ok=True)
+    (laptop := harness.node.folder / "laptop").mkdir(exist_ok=True)
     kubeconfig = {
         "current-context": "admin",
         "contexts": [{"name": "admin", "context": {"cluster": "sandbox", "user": "admin"}}],
-        "clusters": [{"name": "sandbox", "cluster": {"server": trial.api.url}}],
+        "clusters": [{"name": "sandbox", "cluster": {"server": harness.api.url}}],
         "users": [{"name": "admin", "user": {"token": "admin"}}],
     }
     (laptop / "kubeconfig").write_text(json.dumps(kubeconfig))
     (laptop / "settings.yaml").write_text("{}")
     command = ("status", "--cluster", "--kubeconfig", str(laptop / "kubeconfig"), "-o", "json")
-    return _problems(await trial.run(*command, DRAGOMAN_CONFIG=str(laptop / "settings.yaml")))
+    return _problems(await harness.run(*command, DRAGOMAN_CONFIG=str(laptop / "settings.yaml")))
 
 
 def _problems(output: Output) -> list[str]:
@@ -49,40 +49,40 @@ def _problems(output: Output) -> list[str]:
     return [f"{each['reason']}: {each['message']}; {each['advice']}" for each in problems]
 
 
-async def events_and_conditions(trial: Trial) -> list[str]:
+async def events_and_conditions(harness: Harness) -> list[str]:
     """List Dragoman's warning events, the kubelet's event that quotes its answer to a prepare, and the conditions."""
     events = (
         each
-        for each in trial.api.list("events")
+        for each in harness.api.list("events")
         if "dragoman" in each.get("source", {}).get("component", "")
         or each["reason"] == "FailedPrepareDynamicResources"
     )
     lines = [f"{each['reason']}: {each['message']}" for each in events if each["type"] == "Warning"]
-    return lines + await conditions(trial)
+    return lines + await conditions(harness)
 
 
-async def conditions(trial: Trial) -> list[str]:
+async def conditions(harness: Harness) -> list[str]:
     """List the conditions of the configs and of the claims' devices that are false."""
     return [
         f"{each['reason']}: {each.get('message', '')}"
-        for status in _statuses(trial)
+        for status in _statuses(harness)
         for each in status.get("conditions") or ()
         if each["status"] == "False" and each["reason"] != "NotAttached"
     ]
 
 
-def _statuses(trial: Trial) -> Iterator[JsonObject]:
+def _statuses(harness: Harness) -> Iterator[JsonObject]:
     for plural in ("nodereports", "nodeconfigs", "clusterconfigs"):
-        yield from (each.get("status") or {} for each in trial.api.list(plural))
-    for claim in trial.api.list("resourceclaims"):
+        yield from (each.get("status") or {} for each in harness.api.list(plural))
+    for claim in harness.api.list("resourceclaims"):
         yield from (claim.get("status") or {}).get("devices") or ()
 
 
-async def metrics(trial: Trial) -> list[str]:
+async def metrics(harness: Harness) -> list[str]:
     """Scrape the agent, and the controller if a ClusterConfig needs one. A scrape that fails gives ``up``."""
-    port = int(trial.settings().get("monitoring", {}).get("listen", f":{AGENT_PORT}").rpartition(":")[2])
+    port = int(harness.settings().get("monitoring", {}).get("listen", f":{AGENT_PORT}").rpartition(":")[2])
     lines = await _scrape("agent", port)
-    return lines + (await _scrape("controller", CONTROLLER_PORT) if trial.api.list("clusterconfigs") else [])
+    return lines + (await _scrape("controller", CONTROLLER_PORT) if harness.api.list("clusterconfigs") else [])
 
 
 async def http_get(address: str | tuple[str, int], path: str) -> tuple[bool, str]:

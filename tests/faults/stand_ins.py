@@ -51,8 +51,8 @@ CANNOT_REPORT = {"cluster": StandIn("the report is the way there; it expires", s
 PORT_TAKEN = {"metric": _NO_AGENT_TO_SCRAPE}
 
 
-async def _network_conditions(trial):
-    return [str(network.get("status")) for network in trial.api.list("networks")]
+async def _network_conditions(harness):
+    return [str(network.get("status")) for network in harness.api.list("networks")]
 
 
 CLUSTER_WIDE = {"node": StandIn("it is no node's fault, and nodes go on working", _node_has_no_problem, ["no problem"])}

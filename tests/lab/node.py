@@ -27,7 +27,7 @@ from dragoman_testkit.sandbox.node import SandboxNode
 from dragoman_testkit.sandbox.pods import Pauses
 from dragoman_testkit.sandbox.runtime import NriOptions
 from dragoman_testkit.waiting import Condition
-from tests.e2e.trial import Trial
+from tests.e2e.harness import Harness
 from tests.lab import hardware
 from tests.policy.sites import KINDS as POLICY_KINDS
 from tests.support import forks
@@ -55,8 +55,8 @@ class LabAgent(forks.ForkedAgent):
         return await super().start(limit)
 
 
-class Lab(Trial):
-    """The end-to-end tests' ``Trial`` with live settings, longer timeouts, and commands in pods."""
+class Lab(Harness):
+    """The end-to-end tests' ``Harness`` with live settings, longer timeouts, and commands in pods."""
 
     def __init__(self, node: SandboxNode) -> None:
         super().__init__(node, "dummy")

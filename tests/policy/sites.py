@@ -17,7 +17,7 @@ from dragoman_testkit.sandbox.agent_process import spawn
 from dragoman_testkit.sandbox.apiserver import ApiServer, StatusError
 from dragoman_testkit.sandbox.apiserver.resources import Resource
 from dragoman_testkit.waiting import eventually
-from tests.e2e.trial import UPLINK
+from tests.e2e.harness import UPLINK
 from tests.e2e.workplace import workplace
 from tests.policy import packets
 from tests.policy.reference import POLICY_FOR, Cluster, Flow, Pod
@@ -76,10 +76,10 @@ def _short(network):
 class Site:
     """``cluster`` follows what a test does, so the reference implementation can say what must happen."""
 
-    def __init__(self, trial, outside):
-        self.trial, self.api, self.outside = trial, trial.api, outside
+    def __init__(self, harness, outside):
+        self.harness, self.api, self.outside = harness, harness.api, outside
         self.cluster = Cluster(namespaces={"default": {}})
-        self.program = trial.node.folder / "nft"
+        self.program = harness.node.folder / "nft"
         self._controller = None
         self.wrap_nft()
 
@@ -91,8 +91,8 @@ class Site:
         draft.replace(self.program)
 
     async def start_controller(self, python=sys.executable):
-        node, arguments = self.trial.node, ["controller", "--listen", "off"]
-        start = forks.spawn_daemon if self.trial.agent.forked else spawn
+        node, arguments = self.harness.node, ["controller", "--listen", "off"]
+        start = forks.spawn_daemon if self.harness.agent.forked else spawn
         self._controller = await start(python, node.settings_file, arguments, node.folder / "control.log", {})
 
     @property
@@ -159,25 +159,25 @@ class Site:
         def phases():
             return {self.api.get("pods", each.name, each.namespace).get("status", {}).get("phase") for each in pods}
 
-        await self.trial.until(lambda: phases() == {"Running"}, "the pods run")
+        await self.harness.until(lambda: phases() == {"Running"}, "the pods run")
 
     async def held_back(self, name, reason):
         """Check that a pod waits without a link. Its event can come before the runtime has returned its sandbox."""
 
         def has_sandbox():
             with contextlib.suppress(LookupError):
-                return bool(self.trial.node.pods.sandbox(name))
+                return bool(self.harness.node.pods.sandbox(name))
             return False
 
-        await self.trial.until(lambda: reason in str(self.trial.events(name)), "the pod says why")
+        await self.harness.until(lambda: reason in str(self.harness.events(name)), "the pod says why")
         await eventually(has_sandbox, "the pod has a sandbox")
-        assert (self.trial.phase(name), self.trial.pod_links(name)) == ("Pending", {})
+        assert (self.harness.phase(name), self.harness.pod_links(name)) == ("Pending", {})
 
     async def delete(self, *pods):
         for each in pods:
             self.cluster.pods.remove(each)
             self.api.delete("pods", each.name, each.namespace, grace_seconds=None)
-        await self.trial.ended(*(each.name for each in pods))
+        await self.harness.ended(*(each.name for each in pods))
 
     async def clean(self):
         self.api.faults.clear()
@@ -190,7 +190,7 @@ class Site:
             self.api.delete("events", *_key(each))
 
     def netns(self, pod):
-        return self.trial.node.pods.netns(pod.name, pod.namespace)
+        return self.harness.node.pods.netns(pod.name, pod.namespace)
 
     def misdirect(self, pod, network, other):
         """Make the outside host send packets for a pod's addresses on ``network`` to its link on ``other``.
@@ -237,19 +237,19 @@ class Site:
         """Check both the reference implementation and the packets against a test's own expectation."""
         assert list(filter(self.cluster.allows, [*allowed, *forbidden])) == list(allowed)
         wrong = await (self.differences([*allowed, *forbidden], 5) if now else self.settle([*allowed, *forbidden]))
-        assert not wrong, "\n".join(self.trial.agent.log_tail())
+        assert not wrong, "\n".join(self.harness.agent.log_tail())
 
     def describe(self):
         """Return the cluster and the end of the agent's log, for a failure's message."""
-        return json.dumps([vars(self.cluster), self.trial.agent.log_tail(10)], default=vars)
+        return json.dumps([vars(self.cluster), self.harness.agent.log_tail(10)], default=vars)
 
     async def dropped(self, pod):
         """Return the metric of dropped packets by direction."""
         pattern = rf'dragoman_policy_dropped_packets_total{{direction="(\w+)",[^}}]*pod="{pod.name}"}} (\S+)'
-        return {key: float(value) for key, value in re.findall(pattern, await self.trial.agent.ask("metrics"))}
+        return {key: float(value) for key, value in re.findall(pattern, await self.harness.agent.ask("metrics"))}
 
     async def problems(self):
-        return {each["reason"] for each in (await self.trial.agent.ask("overview"))["problems"]}
+        return {each["reason"] for each in (await self.harness.agent.ask("overview"))["problems"]}
 
 
 def _link(pod, network):
@@ -276,16 +276,16 @@ async def make_site(*, kinds=KINDS, blocked=(), **settings):
         kernel.create_uplinks([_UPLINKS[WAN]])
         parents = [{"parentIfName": each, "count": 16, "shared": True} for each in _WIRES]
         managers = {"macvlan": {"ifaces": parents}}
-        trial = await make(api=ApiServer(extra=kinds), deviceManagerConfigs=managers, logging={"level": "info"})
+        harness = await make(api=ApiServer(extra=kinds), deviceManagerConfigs=managers, logging={"level": "info"})
         with netns.pod() as outside:
-            site = Site(trial, outside.netns.path)
-            trial.configure(
+            site = Site(harness, outside.netns.path)
+            harness.configure(
                 blockedPlugins=list(blocked), pluginConfigs={"policy": {"nft": str(site.program), **settings}}
             )
             _connect(site.outside)
             for network, uplink in _UPLINKS.items():
                 name, selector = _short(network), f'device.attributes["{DRIVER}"].parentIfName == "{uplink}"'
-                trial.apply(objects.device_class(name, selector, {"reportAs": {"name": network}}))
+                harness.apply(objects.device_class(name, selector, {"reportAs": {"name": network}}))
             try:
                 yield site
             finally:

@@ -34,9 +34,9 @@ def copy_ledger(state_dir, file):
         ledger.execute("VACUUM INTO ?", (str(file),))
 
 
-def save_node(trial, folder, plurals):
+def save_node(harness, folder, plurals):
     """Write the state folder of a stopped agent, and the cluster's objects."""
-    shutil.copytree(trial.node.state_dir, folder / "state", ignore=shutil.ignore_patterns("ledger.db*", "lock"))
-    copy_ledger(trial.node.state_dir, folder / "state/ledger.db")
-    stored = [each for plural in plurals for each in trial.api.list(plural)]
+    shutil.copytree(harness.node.state_dir, folder / "state", ignore=shutil.ignore_patterns("ledger.db*", "lock"))
+    copy_ledger(harness.node.state_dir, folder / "state/ledger.db")
+    stored = [each for plural in plurals for each in harness.api.list(plural)]
     (folder / "objects.yaml").write_text(yaml.safe_dump_all(stored))

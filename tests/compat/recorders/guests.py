@@ -32,10 +32,10 @@ def launcher_pod(name, *, is_target):
 @pytest.mark.asyncio(loop_scope="session")
 async def test_record():
     async with workplace() as make:
-        trial = await make(api=ApiServer(extra=KINDS))
-        trial.offer_uplink()
-        await trial.start()
-        trial.apply(
+        harness = await make(api=ApiServer(extra=KINDS))
+        harness.offer_uplink()
+        await harness.start()
+        harness.apply(
             address_pool("guests", {"cidr": "198.18.4.0/24"}, {"cidr": "2001:db8:4::/64"}),
             objects.device_class("guest", objects.manager_is("macvlan"), PARAMETERS),
             objects.template("guest", objects.devices([objects.request(device_class_name="guest")])),
@@ -43,10 +43,10 @@ async def test_record():
 
         # In the middle of a migration, the reservation has both holders.
         for name in ("source", "target"):
-            trial.apply(launcher_pod(name, is_target=name == "target"))
-            await trial.running(name)
-        await trial.attached("source", "target")
-        await trial.settled()
+            harness.apply(launcher_pod(name, is_target=name == "target"))
+            await harness.running(name)
+        await harness.attached("source", "target")
+        await harness.settled()
 
-        await trial.agent.kill()
-        save_node(trial, OUTPUT / "guests", PLURALS)
+        await harness.agent.kill()
+        save_node(harness, OUTPUT / "guests", PLURALS)

@@ -10,7 +10,7 @@ from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests.compat.recorders import KINDS, OUTPUT, PLURALS, save_node
 from tests.compat.recorders.node import API, start
-from tests.e2e.trial import UPLINK
+from tests.e2e.harness import UPLINK
 from tests.e2e.workplace import workplace
 
 SECOND_UPLINK = "uplink1"
@@ -48,33 +48,35 @@ def pod(name, network, *, sidecars=()):
 @pytest.mark.asyncio(loop_scope="session")
 async def test_record():
     def annotated(plural, key):
-        return [each for each in trial.api.list(plural) if key in each["metadata"].get("annotations", {})]
+        return [each for each in harness.api.list(plural) if key in each["metadata"].get("annotations", {})]
 
     async with workplace() as make:
-        trial = await make(api=ApiServer(extra=KINDS))
+        harness = await make(api=ApiServer(extra=KINDS))
         kernel.create_uplinks([SECOND_UPLINK])
         with ExitStack() as stack:
-            await trial.start()
-            start(stack, sys.executable, "-m", "dragoman", "--config", trial.node.settings_file, "controller")
+            await harness.start()
+            start(stack, sys.executable, "-m", "dragoman", "--config", harness.node.settings_file, "controller")
             for name, spec in NETWORKS.items():
-                trial.apply(API | {"kind": "Network", "metadata": {"name": name}, "spec": spec})
+                harness.apply(API | {"kind": "Network", "metadata": {"name": name}, "spec": spec})
             metadata = {"name": "db", "namespace": "default"}
-            trial.apply({"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": metadata, "spec": {"replicas": 2}})
-            trial.apply(*(pod(name, network) for name, network in PODS.items()))
-            await trial.running(*PODS)
+            harness.apply(
+                {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": metadata, "spec": {"replicas": 2}}
+            )
+            harness.apply(*(pod(name, network) for name, network in PODS.items()))
+            await harness.running(*PODS)
 
             # With a sidecar, 0.1.8 gives the replica a second reservation.
-            trial.delete_pod("db-1")
-            await trial.ended("db-1")
-            trial.apply(pod("db-1", "san", sidecars=["metrics"]))
-            await trial.running("db-1")
+            harness.delete_pod("db-1")
+            await harness.ended("db-1")
+            harness.apply(pod("db-1", "san", sidecars=["metrics"]))
+            await harness.running("db-1")
 
-            edited = trial.api.get("networks", "edited")
-            trial.api.update(edited | {"spec": edited["spec"] | {"parent": SECOND_UPLINK}})
-            trial.api.delete("networks", "deleted")
+            edited = harness.api.get("networks", "edited")
+            harness.api.update(edited | {"spec": edited["spec"] | {"parent": SECOND_UPLINK}})
+            harness.api.delete("networks", "deleted")
             kept = "network.dragoman.dev/kept-for-claims-until"
-            await trial.until(lambda: len(annotated("configfragments", kept)) == 2, "old fragments are kept", 300)
-            await trial.until(lambda: annotated("addresspools", kept), "the retired pool is kept")
-            await trial.settled()
-            await trial.agent.kill()
-            save_node(trial, OUTPUT / "network-objects", ("networks", "statefulsets", *PLURALS, "resourceslices"))
+            await harness.until(lambda: len(annotated("configfragments", kept)) == 2, "old fragments are kept", 300)
+            await harness.until(lambda: annotated("addresspools", kept), "the retired pool is kept")
+            await harness.settled()
+            await harness.agent.kill()
+            save_node(harness, OUTPUT / "network-objects", ("networks", "statefulsets", *PLURALS, "resourceslices"))

@@ -18,8 +18,8 @@ from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
 from tests.compat.recorders import KINDS, OUTPUT, PLURALS, save_node
 from tests.e2e import thirdparty
+from tests.e2e.harness import LIMITS, UPLINK, Harness
 from tests.e2e.netfilter import nft, source_seen
-from tests.e2e.trial import LIMITS, UPLINK, Trial
 from tests.e2e.upgrading import NewAgent
 from tests.e2e.workplace import private_host
 from tests.lab.vm import build
@@ -106,20 +106,20 @@ async def test_record(tmp_path, request):
     folder = make_folder()
     request.addfinalizer(lambda: remove_folder(folder))
     async with private_host() as kind, SandboxNode(folder, settings=settings, api=ApiServer(extra=KINDS)) as node:
-        trial = Trial(node, kind)
+        harness = Harness(node, kind)
         thirdparty.install_link_group(folder / "site")
-        trial.environ.update(thirdparty.path(folder / "site"))
-        trial.api.update(with_zone(trial.api.get("nodes", node.name)))
+        harness.environ.update(thirdparty.path(folder / "site"))
+        harness.api.update(with_zone(harness.api.get("nodes", node.name)))
         await asyncio.to_thread(subprocess.run, ["ip", "-batch", "-"], input=HOST.encode(), check=True)
         track_connections()
         with ExitStack() as stack:
             start_dhcp_server(stack)
             start(stack, sys.executable, "-m", "dragoman", "--config", node.settings_file, "controller")
-            await trial.start()
-            await fail_a_takeover(trial)
-            await run_pods(trial)
-            await trial.agent.kill()
-            save(trial)
+            await harness.start()
+            await fail_a_takeover(harness)
+            await run_pods(harness)
+            await harness.agent.kill()
+            save(harness)
 
 
 def with_zone(node):
@@ -127,17 +127,17 @@ def with_zone(node):
     return node
 
 
-async def fail_a_takeover(trial):
-    new = NewAgent(trial).process
+async def fail_a_takeover(harness):
+    new = NewAgent(harness).process
     await new.start()
     await new.kill()
-    await trial.agent.ready()
+    await harness.agent.ready()
 
 
-async def run_pods(trial):
+async def run_pods(harness):
     pool = {"cidr": "198.51.100.0/29", "gateway": "198.51.100.1", "exclude": ["198.51.100.2"]}
     selector = {"matchExpressions": [{"key": "example.com/off", "operator": "DoesNotExist"}]}
-    trial.apply(
+    harness.apply(
         address_pool("storage", pool, routes=[{"destination": "10.1.0.0/16", "metric": 5}], namespaces=["default"]),
         address_pool("stable", {"cidr": "198.18.1.0/24", "start": "198.18.1.10"}, stable=True, network="blue"),
         address_pool("guests", {"cidr": "198.18.4.0/24"}, {"cidr": "2001:db8:4::/64"}),
@@ -148,39 +148,39 @@ async def run_pods(trial):
     for name, (manager, parameters) in (PODS | others).items():
         own = f'{objects.manager_is(manager)} && device.attributes["{objects.DRIVER}"].pool == "all"'
         own += f' && device.attributes["{objects.DRIVER}"].entry == "local0"' * (manager == "bridge")
-        trial.apply(objects.device_class(name, own, {"podIfName": "net1", **parameters}))
+        harness.apply(objects.device_class(name, own, {"podIfName": "net1", **parameters}))
     for name in PODS:
-        trial.start_pod(name, request=objects.request(device_class_name=name))
-    trial.apply(objects.claim("stable", objects.devices([objects.request(device_class_name="stable")])))
-    trial.apply(objects.pod("stable", claims={"nic": "stable"}), *multus_workload())
-    await trial.running(*PODS, "stable", "multus")
-    await migrate_a_guest(trial)
-    await trial.attached(*PODS, "source", "target")
-    await trial.settled()
+        harness.start_pod(name, request=objects.request(device_class_name=name))
+    harness.apply(objects.claim("stable", objects.devices([objects.request(device_class_name="stable")])))
+    harness.apply(objects.pod("stable", claims={"nic": "stable"}), *multus_workload())
+    await harness.running(*PODS, "stable", "multus")
+    await migrate_a_guest(harness)
+    await harness.attached(*PODS, "source", "target")
+    await harness.settled()
 
     def is_complete():
         plurals = ("clusterconfigs", "nodeconfigs", "addresspools", "ipamclaims")
-        statuses = (each.get("status", {}) for each in trial.api.list("nodereports"))
+        statuses = (each.get("status", {}) for each in harness.api.list("nodereports"))
         reports = (all(map(each.get, ("problems", "links", "unhealthy", "withheld"))) for each in statuses)
-        described = all(each.get("status") for plural in plurals for each in trial.api.list(plural))
-        return described and any(reports) and any(each["endpoints"] for each in trial.api.list("endpointslices"))
+        described = all(each.get("status") for plural in plurals for each in harness.api.list(plural))
+        return described and any(reports) and any(each["endpoints"] for each in harness.api.list("endpointslices"))
 
-    await trial.until(is_complete, "the statuses and the EndpointSlice are written")
+    await harness.until(is_complete, "the statuses and the EndpointSlice are written")
 
 
-async def migrate_a_guest(trial):
+async def migrate_a_guest(harness):
     """Leave a virtual machine in the middle of a migration, so that its reservation has both holders."""
     head = {"apiVersion": "kubevirt.io/v1", "name": "web", "controller": True}
     machine, instance = (head | {"kind": kind, "uid": kind} for kind in ("VirtualMachine", "VirtualMachineInstance"))
     metadata = {"name": "web.lan", "namespace": "default", "ownerReferences": [machine]}
     claim = {"apiVersion": "k8s.cni.cncf.io/v1alpha1", "kind": "IPAMClaim", "metadata": metadata}
-    trial.apply(claim | {"spec": {"network": "guests", "interface": "net1"}})
-    trial.apply(objects.template("guest", objects.devices([objects.request(device_class_name="guest")])))
+    harness.apply(claim | {"spec": {"network": "guests", "interface": "net1"}})
+    harness.apply(objects.template("guest", objects.devices([objects.request(device_class_name="guest")])))
     for name in ("source", "target"):
         pod = objects.pod(name, templates={"nic": "guest"})
         pod["metadata"]["ownerReferences"] = [instance]
-        trial.apply(pod)
-        await trial.running(name)
+        harness.apply(pod)
+        await harness.running(name)
 
 
 def multus_workload():
@@ -201,10 +201,10 @@ def ip(*arguments, inside=()):
     return json.loads(subprocess.check_output([*inside, "ip", "-json", "-details", *arguments]))
 
 
-def node_access(trial):
+def node_access(harness):
     """Return what node access has put into the kernel, which has all of its state."""
-    [name] = (each for each in trial.host_links() if each.startswith("drgnode"))
-    in_pod = ("nsenter", f"--net={trial.node.pods.netns('reached')}")
+    [name] = (each for each in harness.host_links() if each.startswith("drgnode"))
+    in_pod = ("nsenter", f"--net={harness.node.pods.netns('reached')}")
     [rules] = (each for each in (nft(f"list {line}") for line in nft("list tables").splitlines()) if name in each)
     return {
         "link": ip("link", "show", name)[0],
@@ -216,9 +216,9 @@ def node_access(trial):
     }
 
 
-def save(trial):
-    save_node(trial, OUTPUT, PLURALS)
-    shutil.copy(trial.node.folder / "run/takeover.json", OUTPUT)
-    (OUTPUT / "node-access.json").write_text(json.dumps(node_access(trial), indent=2) + "\n")
+def save(harness):
+    save_node(harness, OUTPUT, PLURALS)
+    shutil.copy(harness.node.folder / "run/takeover.json", OUTPUT)
+    (OUTPUT / "node-access.json").write_text(json.dumps(node_access(harness), indent=2) + "\n")
     without_bytecode = shutil.ignore_patterns("__pycache__")
     shutil.copytree(thirdparty.LINK_GROUP / "src", OUTPUT / "link-group-plugin/src", ignore=without_bytecode)

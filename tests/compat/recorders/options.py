@@ -12,9 +12,9 @@ from dragoman_testkit.sysfs import write_files
 from dragoman_testkit.waiting import eventually
 from plugins.rdma.tests import simulated_node
 from tests.compat.recorders import OUTPUT, save_node
+from tests.e2e.harness import UPLINK
 from tests.e2e.setups import numa_tokens
 from tests.e2e.setups.source_check import CLASSES, Wire, create
-from tests.e2e.trial import UPLINK
 from tests.e2e.workplace import workplace
 
 MANAGERS = {
@@ -32,34 +32,36 @@ prepare_environment()
 async def wired_node(**settings):
     """Yield a node whose agent has not started, with another machine on its uplink and its bridge."""
     async with workplace() as make:
-        trial = await make(deviceManagerConfigs=MANAGERS, **settings)
+        harness = await make(deviceManagerConfigs=MANAGERS, **settings)
         with netns.pod() as machine:
-            trial.wire = Wire(machine)
-            yield trial
+            harness.wire = Wire(machine)
+            yield harness
 
 
-async def run_pods(trial):
+async def run_pods(harness):
     for name in PODS:
         manager, allowed = CLASSES[name]
-        trial.apply(objects.device_class(name, objects.manager_is(manager), {"linkPlugins": {"sourceCheck": allowed}}))
-        create(trial, name, name)
+        harness.apply(
+            objects.device_class(name, objects.manager_is(manager), {"linkPlugins": {"sourceCheck": allowed}})
+        )
+        create(harness, name, name)
     pinned = objects.pod("pinned")
-    pinned["spec"]["nodeName"] = trial.node.name
+    pinned["spec"]["nodeName"] = harness.node.name
     pinned["spec"]["containers"][0]["resources"] = {"limits": {numa_tokens.LIMIT: "1"}}
-    trial.apply(pinned)
-    await trial.running(*PODS)
-    await eventually(lambda: bool(numa_tokens.sockets(trial)), "the tokens are served")
-    await trial.settled()
+    harness.apply(pinned)
+    await harness.running(*PODS)
+    await eventually(lambda: bool(numa_tokens.sockets(harness)), "the tokens are served")
+    await harness.settled()
 
 
 @pytest.mark.asyncio(loop_scope="session")
 async def test_record():
-    async with wired_node(**OPTIONS) as trial:
-        await trial.start()
-        await run_pods(trial)
-        await trial.agent.kill()
-        save_node(trial, OUTPUT / "options", ("deviceclasses", "resourceclaimtemplates", "pods", "resourceclaims"))
-        shutil.copytree(trial.node.cdi_dir, OUTPUT / "options/cdi")
+    async with wired_node(**OPTIONS) as harness:
+        await harness.start()
+        await run_pods(harness)
+        await harness.agent.kill()
+        save_node(harness, OUTPUT / "options", ("deviceclasses", "resourceclaimtemplates", "pods", "resourceclaims"))
+        shutil.copytree(harness.node.cdi_dir, OUTPUT / "options/cdi")
 
 
 def test_record_a_traffic_class(tmp_path):

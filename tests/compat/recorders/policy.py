@@ -40,16 +40,16 @@ async def test_record():
         site.put(policy("db", app("db") | DB))
         site.put(policy("cache", app("cache") | CACHE, networks=f"{LAN},{WAN}"))
         await site.start_controller()
-        await site.trial.start()
+        await site.harness.start()
         await site.start(*PODS)
         for db in (10, 11):
             await site.expect(allowed=flows(20, db, 80) + flows(db, 20, 8080), forbidden=flows(40, db, 80))
         await site.expect(allowed=flows(20, 30, 80), forbidden=flows(40, 30, 80))
-        await site.trial.settled()
-        await site.trial.agent.kill()
+        await site.harness.settled()
+        await site.harness.agent.kill()
 
         folder = OUTPUT / "policy"
-        save_node(site.trial, folder, ("namespaces", "deviceclasses", "pods", "resourceclaims", POLICIES, "peersets"))
+        save_node(site.harness, folder, ("namespaces", "deviceclasses", "pods", "resourceclaims", POLICIES, "peersets"))
         (folder / "rules").mkdir()
         for each in PODS:
             listing = packets.run(site.netns(each), "nft", "--json", "list", "ruleset")

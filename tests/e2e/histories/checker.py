@@ -26,8 +26,8 @@ def check_stable_address(history, name):
 
 async def probe_errors(history, probe):
     """Return how a probe differs from the network as it is written: in its link, or in why it cannot start."""
-    trial, obstacles = history.trial, history.network.obstacles(history.parents)
-    if trial.phase(probe) == "Running":
+    harness, obstacles = history.harness, history.network.obstacles(history.parents)
+    if harness.phase(probe) == "Running":
         links = history.links(probe)
         check_no_duplicates(links)
         if obstacles:
@@ -39,7 +39,7 @@ async def probe_errors(history, probe):
     if not obstacles:
         return [f"a new pod does not start: {told}"]
     if not _names_any(told, obstacles):
-        told = (await trial.run("explain", "pod", probe)).out
+        told = (await harness.run("explain", "pod", probe)).out
     return [] if _names_any(told, obstacles) else [f"a new pod is not told of {obstacles}: {told}"]
 
 
@@ -52,17 +52,17 @@ def report_errors(history, reports):
         link = links[name]
         errors = [
             *_link_errors(history, pod, link),
-            *_view_errors(link, reports.views(history.trial, name)),
+            *_view_errors(link, reports.views(history.harness, name)),
             *_advice_errors(history, pod, link, reports.advice(name)),
         ]
-        if link and link.shape.mtu < pod.network.mtu and not history.trial.events(name, "MtuLowered"):
+        if link and link.shape.mtu < pod.network.mtu and not history.harness.events(name, "MtuLowered"):
             errors.append(f"no event says that its MTU is {link.shape.mtu}, not {pod.network.mtu}")
         yield from (f"pod {name}: {error}" for error in errors)
 
 
 def _reservation_errors(history):
     """A pod may get a freed address again by luck, so the reservation itself is checked too."""
-    stored = history.trial.api.stored("addressreservations")
+    stored = history.harness.api.stored("addressreservations")
     reserved = without_prefixes(address for body in stored for address in body["spec"].get("addresses", ()))
     for name, addresses in history.kept.items():
         if lost := without_prefixes(addresses) - reserved:

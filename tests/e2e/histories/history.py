@@ -37,8 +37,8 @@ class Pod:
 class History:
     """The steps depend on the seed alone. ``log`` has those that were taken."""
 
-    def __init__(self, trial, seed):
-        self.trial = trial
+    def __init__(self, harness, seed):
+        self.harness = harness
         self.log = []
         self.pods = {}
         self.parents = {}
@@ -97,14 +97,14 @@ class History:
 
     def links(self, *probes):
         """Read the link of each running pod from the kernel."""
-        return {pod: observed.link_of(self.trial, pod) for pod in (*self.pods, *probes)}
+        return {pod: observed.link_of(self.harness, pod) for pod in (*self.pods, *probes)}
 
     async def start(self, name):
         self.log.append(f"start {name}")
         has_named_claim = not self.network.is_definition and name.endswith(_WITH_NAMED_CLAIM)
         self._create_pod(name, has_named_claim=has_named_claim)
-        await self._poll(lambda: self.trial.phase(name) == "Running", f"pod {name} runs")
-        self.pods[name] = Pod(self.network, observed.link_of(self.trial, name), has_named_claim)
+        await self._poll(lambda: self.harness.phase(name) == "Running", f"pod {name} runs")
+        self.pods[name] = Pod(self.network, observed.link_of(self.harness, name), has_named_claim)
 
     async def end(self, name):
         self.log.append(f"end {name}")
@@ -127,22 +127,24 @@ class History:
 
     async def is_decided(self, name):
         """Return whether the node has prepared or refused a pod, which then keeps the network as it was."""
-        if self.trial.phase(name) == "Running" or self.trial.events(name, "FailedPrepareDynamicResources"):
+        if self.harness.phase(name) == "Running" or self.harness.events(name, "FailedPrepareDynamicResources"):
             return True
         # A pod that is scheduled before an edit and prepared after it may be stuck, but must then be told what to do.
-        is_refused_by_runtime = self.trial.events(name, "Failed")
-        return bool(is_refused_by_runtime) and "recreate the pod" in (await self.trial.run("explain", "pod", name)).out
+        is_refused_by_runtime = self.harness.events(name, "Failed")
+        return (
+            bool(is_refused_by_runtime) and "recreate the pod" in (await self.harness.run("explain", "pod", name)).out
+        )
 
     def refusal(self, name):
         """Return what the scheduler and the kubelet say about a pod that does not start."""
-        events = self.trial.api.stored("events", field_selector=f"involvedObject.name={name}")
+        events = self.harness.api.stored("events", field_selector=f"involvedObject.name={name}")
         failures = [event["message"] for event in events if event["reason"].startswith("Failed")]
-        return " ".join([self.trial.scheduling(name), *failures]).strip()
+        return " ".join([self.harness.scheduling(name), *failures]).strip()
 
     async def delete(self, name):
-        self.trial.delete_pod(name)
+        self.harness.delete_pod(name)
         await self._poll(
-            lambda: not self.trial.api.stored("pods", field_selector=f"metadata.name={name}"), f"{name} ends"
+            lambda: not self.harness.api.stored("pods", field_selector=f"metadata.name={name}"), f"{name} ends"
         )
 
     async def _poll(self, condition, what):
@@ -153,18 +155,18 @@ class History:
         if self.network.is_definition:
             body = multus.pod(network)
             body["metadata"]["name"] = name
-            self.trial.apply(multus.admitted(body))
+            self.harness.apply(multus.admitted(body))
             return
 
         spec = objects.devices([objects.request("net", network)])
         plural, owner = ("resourceclaims", name) if has_named_claim else ("resourceclaimtemplates", network)
-        existing = self.trial.api.stored(plural, field_selector=f"metadata.name={owner}")
+        existing = self.harness.api.stored(plural, field_selector=f"metadata.name={owner}")
         if has_named_claim and existing and self._class_of(existing[0]) != network:
-            self.trial.api.delete(plural, owner, "default")
+            self.harness.api.delete(plural, owner, "default")
             existing = []
         if not existing:
-            self.trial.apply((objects.claim if has_named_claim else objects.template)(owner, spec))
-        self.trial.apply(objects.pod(name, **{"claims" if has_named_claim else "templates": {"nic": owner}}))
+            self.harness.apply((objects.claim if has_named_claim else objects.template)(owner, spec))
+        self.harness.apply(objects.pod(name, **{"claims" if has_named_claim else "templates": {"nic": owner}}))
 
     @staticmethod
     def _class_of(claim):
@@ -172,7 +174,7 @@ class History:
 
     def _apply(self):
         """Prune and apply the network's objects, as a GitOps tool does."""
-        api, wanted = self.trial.api, self.network.objects()
+        api, wanted = self.harness.api, self.network.objects()
         namespace = "default" if self.network.is_definition else ""
         for plural, name in sorted(self._applied.keys() - wanted.keys()):
             api.delete(plural, name, namespace)

@@ -28,9 +28,9 @@ class Link(NamedTuple):
     shape: Shape
 
 
-def link_of(trial, pod):
+def link_of(harness, pod):
     """Return a running pod's ``net1``, or None if it has none."""
-    with netns.opened(str(trial.node.pods.netns(pod))) as handle, netns.entered(handle):
+    with netns.opened(str(harness.node.pods.netns(pod))) as handle, netns.entered(handle):
         links, routes = _read("address show", "route show")
     link = next((each for each in links if each["ifname"] == "net1"), None)
     if link is None:
@@ -79,11 +79,11 @@ class Reports:
     """What ``explain`` says, by pod."""
 
     @classmethod
-    async def read(cls, trial, pods):
+    async def read(cls, harness, pods):
         status, addresses, explained = await asyncio.gather(
-            _json(trial, "status", "--cluster"),
-            _json(trial, "addresses"),
-            _json(trial, "explain", *(f"pod/{pod}" for pod in pods)) if pods else asyncio.sleep(0, {"subjects": []}),
+            _json(harness, "status", "--cluster"),
+            _json(harness, "addresses"),
+            _json(harness, "explain", *(f"pod/{pod}" for pod in pods)) if pods else asyncio.sleep(0, {"subjects": []}),
         )
         return cls(status["problems"], addresses, {subject["name"]: subject for subject in explained["subjects"]})
 
@@ -93,11 +93,11 @@ class Reports:
         outdated = (problem for problem in self.problems if problem["reason"] == "PodsOutdated")
         return " ".join(f"{each['advice']} ({each['message']})" for each in outdated if named.search(each["advice"]))
 
-    def views(self, trial, pod):
+    def views(self, harness, pod):
         """Return what each report shows of a pod's link: some of ``addresses``, ``mac`` and ``mtu``."""
-        body = trial.api.get("pods", pod, "default")
+        body = harness.api.get("pods", pod, "default")
         claim = (body["status"].get("resourceClaimStatuses") or body["spec"]["resourceClaims"])[0]["resourceClaimName"]
-        devices = trial.api.get("resourceclaims", claim, "default")["status"].get("devices") or [{}]
+        devices = harness.api.get("resourceclaims", claim, "default")["status"].get("devices") or [{}]
         data = devices[0].get("networkData") or {}
         explained = _net1(self.explained[pod].get("links", ()))
         in_use = [row["address"] for row in self.addresses if row.get("pod") == pod and row["state"] == "InUse"]
@@ -120,7 +120,7 @@ def _mac_and_mtu(link):
     return {"mac": link.get("mac"), "mtu": link.get("mtu")}
 
 
-async def _json(trial, *arguments):
-    output = await trial.run(*arguments, "-o", "json")
+async def _json(harness, *arguments):
+    output = await harness.run(*arguments, "-o", "json")
     assert output.out, output
     return json.loads(output.out)

@@ -47,10 +47,10 @@ def replica_of(network):
 class Pods:
     """The pods of one node."""
 
-    def __init__(self, trial):
-        self._trial, self._api = trial, trial.api
+    def __init__(self, harness):
+        self._harness, self._api = harness, harness.api
         self._by_uid = {}
-        trial.node.pods.components.before_prepare = lambda body: self._by_uid[body["metadata"]["uid"]].released.wait()
+        harness.node.pods.components.before_prepare = lambda body: self._by_uid[body["metadata"]["uid"]].released.wait()
 
     def create(self, name, namespace, network, *, containers=1, is_hub=False):
         """Create a pod that is held once it is placed. Each container has the limit."""
@@ -98,7 +98,7 @@ class Pods:
 
     def link(self, pod):
         """Read a running pod's ``net1`` from the kernel."""
-        path = self._trial.node.pods.netns(pod.name, pod.namespace)
+        path = self._harness.node.pods.netns(pod.name, pod.namespace)
         views = {each.name: each for each in kernel.links(path) if each.name not in ("lo", "eth0")}
         assert list(views) == ["net1"], f"rule 8: pod {pod.name} runs with the links {list(views)}"
         view = views["net1"]
@@ -127,7 +127,7 @@ class Pods:
         for event in self._events(pod):
             yield f"event {event['reason']}: {event['message']}"
         # The claim's name begins with the pod's.
-        yield from [line for line in self._trial.agent.log_tail(5000) if pod.name in line][-15:]
+        yield from [line for line in self._harness.agent.log_tail(5000) if pod.name in line][-15:]
 
     def _events(self, pod):
         return [event for event in self._api.stored("events") if event["involvedObject"].get("uid") == pod.uid]

@@ -6,8 +6,8 @@ from dragoman_metadata.model import BASE, SUFFIX
 from dragoman_testkit.objects import DRIVER
 
 
-def spec_classes(trial, pod):
-    paths = trial.node.cdi_dir.glob(f"*{trial.claim_of(pod)['metadata']['uid']}*.json")
+def spec_classes(harness, pod):
+    paths = harness.node.cdi_dir.glob(f"*{harness.claim_of(pod)['metadata']['uid']}*.json")
     return sorted(json.loads(path.read_text())["kind"].partition("/")[2] for path in paths)
 
 

@@ -10,7 +10,7 @@ from dragoman.plugins.loading import load_descriptors
 from dragoman_cluster_config import plugin
 from dragoman_hookspecs import Context
 from dragoman_testkit import objects
-from tests.e2e.trial import UPLINK
+from tests.e2e.harness import UPLINK
 
 ATTRIBUTES = f'device.attributes["{objects.DRIVER}"]'
 

@@ -4,9 +4,9 @@ import contextlib
 
 
 @contextlib.contextmanager
-def unlisted_containers(trial, *pods):
+def unlisted_containers(harness, *pods):
     """Leave the pods' containers out of the runtime's list, as containerd does with those that have exited."""
-    sandboxes = [(sandbox, sandbox.containers[:]) for sandbox in map(trial.node.pods.sandbox, pods)]
+    sandboxes = [(sandbox, sandbox.containers[:]) for sandbox in map(harness.node.pods.sandbox, pods)]
     for sandbox, _ in sandboxes:
         sandbox.containers.clear()
     try:

@@ -39,8 +39,8 @@ def admitted(body):
 
 
 @asynccontextmanager
-async def controller(trial, log):
-    process = await forks.spawn(["--config", trial.node.settings_file, "controller", "--listen=off"], log, log, {})
+async def controller(harness, log):
+    process = await forks.spawn(["--config", harness.node.settings_file, "controller", "--listen=off"], log, log, {})
     try:
         yield
     finally:
@@ -48,16 +48,16 @@ async def controller(trial, log):
         await process.wait()
 
 
-def apply_converted(trial, *bodies):
+def apply_converted(harness, *bodies):
     """Return the notes of each pod."""
     results = convert([Manifest("file", body) for body in bodies], Options(driver=objects.DRIVER))
     assert [fault for result in results for fault in result.errors] == []
-    trial.apply(*(body for result in results for body in result.objects))
+    harness.apply(*(body for result in results for body in result.objects))
     return {
         each.manifest.body["metadata"]["name"]: each.notes for each in results if each.manifest.body["kind"] == "Pod"
     }
 
 
-def reported(trial, pod):
-    text = trial.api.get("pods", pod, "default")["metadata"].get("annotations", {}).get(KEY, "[]")
+def reported(harness, pod):
+    text = harness.api.get("pods", pod, "default")["metadata"].get("annotations", {}).get(KEY, "[]")
     return [(each["name"], each["interface"], each.get("mac")) for each in json.loads(text)]

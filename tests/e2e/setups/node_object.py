@@ -1,7 +1,9 @@
 """Changes the Node object."""
 
 
-def change_node(trial, *, labels=None, addresses=()):
-    node = trial.api.get("nodes", trial.node.name)
-    node = trial.api.update(node | {"metadata": node["metadata"] | {"labels": labels or {}}})
-    trial.api.update_status(node | {"status": {"addresses": [{"type": "InternalIP", "address": a} for a in addresses]}})
+def change_node(harness, *, labels=None, addresses=()):
+    node = harness.api.get("nodes", harness.node.name)
+    node = harness.api.update(node | {"metadata": node["metadata"] | {"labels": labels or {}}})
+    harness.api.update_status(
+        node | {"status": {"addresses": [{"type": "InternalIP", "address": a} for a in addresses]}}
+    )

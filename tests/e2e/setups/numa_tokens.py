@@ -3,5 +3,5 @@
 FAST, LIMIT = "example.com/fast", "numa.dragoman.dev/example.com_fast"
 
 
-def sockets(trial):
-    return sorted((trial.node.folder / "kubelet" / "plugins_registry").glob("numa-*"))
+def sockets(harness):
+    return sorted((harness.node.folder / "kubelet" / "plugins_registry").glob("numa-*"))

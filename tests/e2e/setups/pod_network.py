@@ -6,18 +6,18 @@ from contextlib import contextmanager
 
 from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink
-from tests.e2e.trial import Trial
+from tests.e2e.harness import Harness
 
 
 @contextmanager
-def inside(trial: Trial, pod: str) -> Iterator[Netlink]:
+def inside(harness: Harness, pod: str) -> Iterator[Netlink]:
     """Act as a workload that may change the network of its pod."""
-    with netns.opened(str(trial.node.pods.netns(pod))) as handle, Netlink.inside(handle) as netlink:
+    with netns.opened(str(harness.node.pods.netns(pod))) as handle, Netlink.inside(handle) as netlink:
         yield netlink
 
 
-def rename(trial: Trial, pod: str, old: str, new: str) -> None:
-    with inside(trial, pod) as netlink:
+def rename(harness: Harness, pod: str, old: str, new: str) -> None:
+    with inside(harness, pod) as netlink:
         link = netlink.link(old)
         assert link is not None
         netlink.set_link(link.index, up=False)
@@ -25,6 +25,6 @@ def rename(trial: Trial, pod: str, old: str, new: str) -> None:
         netlink.set_link(link.index, up=True)
 
 
-def ip_in_job(trial, arguments):
-    with trial.node.pods.netns("job").open() as handle, netns.entered(handle.fileno()):
+def ip_in_job(harness, arguments):
+    with harness.node.pods.netns("job").open() as handle, netns.entered(handle.fileno()):
         return subprocess.run(["ip", *arguments.split()], capture_output=True, text=True, check=False).stdout

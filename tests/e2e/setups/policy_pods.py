@@ -15,7 +15,7 @@ def on_ports(*ports, protocol="TCP"):
 
 async def prepare(site, held):
     """Create a pod, and return the function that lets it go on to its sandbox. A prepare needs the API server."""
-    hold = site.trial.node.pods.components.before_sandbox = Hold()
+    hold = site.harness.node.pods.components.before_sandbox = Hold()
     hold.hold(held.name)
     site.create(held)
     await hold.arrived(held.name)

@@ -7,18 +7,18 @@ import uuid
 from dragoman_testkit import objects
 
 
-async def start_first_pod(trial, device_class, parameters=None):
+async def start_first_pod(harness, device_class, parameters=None):
     """Run the pod ``first`` with the claim ``nic``."""
     configs = [objects.config(parameters)] if parameters else []
-    trial.apply(objects.claim("nic", objects.devices([objects.request("net", device_class)], configs)))
-    trial.apply(objects.pod("first", claims={"nic": "nic"}))
-    await trial.running("first")
-    await trial.until(lambda: reported_pod(trial) == "first", "the claim's status has the first pod")
+    harness.apply(objects.claim("nic", objects.devices([objects.request("net", device_class)], configs)))
+    harness.apply(objects.pod("first", claims={"nic": "nic"}))
+    await harness.running("first")
+    await harness.until(lambda: reported_pod(harness) == "first", "the claim's status has the first pod")
 
 
-async def pass_on(trial, change, pod="app"):
+async def pass_on(harness, change, pod="app"):
     """Replace the pod ``first``, without a call of the kubelet. ``change`` edits ``status.allocation.devices``."""
-    components = trial.node.pods.components
+    components = harness.node.pods.components
     is_cached, is_allocated = asyncio.Event(), asyncio.Event()
 
     async def hold(_pod):
@@ -26,18 +26,20 @@ async def pass_on(trial, change, pod="app"):
         await is_allocated.wait()
 
     before, components.before_sandbox = components.before_sandbox, hold
-    trial.apply(objects.pod(pod, claims={"nic": "nic"}))
+    harness.apply(objects.pod(pod, claims={"nic": "nic"}))
     await is_cached.wait()
     components.before_sandbox = before
 
-    status = copy.deepcopy(claim(trial)["status"])
+    status = copy.deepcopy(claim(harness)["status"])
     change(status["allocation"]["devices"])
     consumers = [consumer for consumer in status["reservedFor"] if consumer["name"] == pod]
-    trial.api.update_status(claim(trial) | {"status": {}})
-    trial.api.update_status(claim(trial) | {"status": {"allocation": status["allocation"], "reservedFor": consumers}})
+    harness.api.update_status(claim(harness) | {"status": {}})
+    harness.api.update_status(
+        claim(harness) | {"status": {"allocation": status["allocation"], "reservedFor": consumers}}
+    )
     is_allocated.set()
-    trial.delete_pod("first")
-    await trial.ended("first")
+    harness.delete_pod("first")
+    await harness.ended("first")
 
 
 def new_share(devices):
@@ -53,11 +55,11 @@ def other_mtu(devices):
     devices["config"][0]["opaque"]["parameters"]["mtu"] = 1300
 
 
-def claim(trial):
-    return trial.api.get("resourceclaims", "nic", "default")
+def claim(harness):
+    return harness.api.get("resourceclaims", "nic", "default")
 
 
-def reported_pod(trial):
+def reported_pod(harness):
     """Return the pod that has the device according to the claim's status, or None."""
-    entries = claim(trial)["status"].get("devices") or [{}]
+    entries = claim(harness)["status"].get("devices") or [{}]
     return entries[0].get("data", {}).get("attachment", {}).get("podName")

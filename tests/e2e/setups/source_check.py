@@ -5,7 +5,7 @@ import socket
 import struct
 
 from dragoman_testkit import objects
-from tests.e2e.trial import UPLINK
+from tests.e2e.harness import UPLINK
 from tests.policy import frames, packets
 from tests.policy.frames import arrivals, passing
 from tests.support.iproute import ip

@@ -13,14 +13,14 @@ SETTINGS = {
 }
 
 
-def start_pod(trial, name, vfs, *, counted=True):
+def start_pod(harness, name, vfs, *, counted=True):
     pod = objects.pod(name)
     pod["metadata"]["annotations"] = {"k8s.v1.cni.cncf.io/networks": ",".join(["fast"] * vfs)}
     options = Options(driver=objects.DRIVER, count_vfs=counted)
-    known = {body["metadata"]["name"] for body in trial.api.list("deviceclasses")}
+    known = {body["metadata"]["name"] for body in harness.api.list("deviceclasses")}
     for result in convert([Manifest("file", FAST), Manifest("file", pod)], options):
-        trial.apply(*(body for body in result.objects if body["metadata"]["name"] not in known))
+        harness.apply(*(body for body in result.objects if body["metadata"]["name"] not in known))
 
 
-def count(trial):
-    return trial.published().get("vf-count", {}).get("capacity", {}).get("vfs_fast", {}).get("value")
+def count(harness):
+    return harness.published().get("vf-count", {}).get("capacity", {}).get("vfs_fast", {}).get("value")

@@ -4,7 +4,7 @@ import asyncio
 
 from dragoman.controller.leader_election import Lease
 from dragoman_testkit import objects
-from tests.e2e.trial import UPLINK
+from tests.e2e.harness import UPLINK
 from tests.faults.fault import fault
 from tests.faults.own_pods import run_in_pod
 from tests.faults.signals import AGENT_PORT

@@ -9,9 +9,9 @@ from dragoman_network.translate import translate
 from dragoman_testkit import netns, objects
 from dragoman_testkit._dhcp_server import Offer, serving
 from dragoman_testkit.sysfs import add_symlink
+from tests.e2e.harness import UPLINK
 from tests.e2e.setups import reallocation
 from tests.e2e.setups.configs import fragment
-from tests.e2e.trial import UPLINK
 from tests.faults import card
 from tests.faults.fault import fault
 from tests.faults.node import add_nics

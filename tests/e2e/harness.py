@@ -42,14 +42,14 @@ _HOOKS = (
 LIMITS = dict.fromkeys(_HOOKS, 300)
 """Hooks take as long as a busy machine has them take, and as long as a test holds them."""
 
-type MakeTrial = Callable[..., Awaitable[Trial]]
+type MakeHarness = Callable[..., Awaitable[Harness]]
 """Makes a node; ``nri`` and ``api`` are its NRI and API server, other keyword arguments are settings of the agent.
 
 With ``defaults=True``, the agent's settings and the kubelet's and the runtime's timeouts are those that users have.
 """
 
 
-class Trial:
+class Harness:
     """A node, its agents, and short words for what is done with them."""
 
     def __init__(self, node: SandboxNode, link_kind: str) -> None:
@@ -294,29 +294,29 @@ class Trial:
 
 
 @asynccontextmanager
-async def borrowed(trial: Trial) -> AsyncIterator[Trial]:
+async def borrowed(harness: Harness) -> AsyncIterator[Harness]:
     """Lend a running node to one test, then restore its settings and check that nothing is left behind."""
-    slices, settings = trial.published(), trial.node.settings_file.read_text()
+    slices, settings = harness.published(), harness.node.settings_file.read_text()
 
     async def is_restored() -> bool:
-        state = (await trial.agent.ask("status"))["settings"]
+        state = (await harness.agent.ask("status"))["settings"]
         return not state["error"] and not state["needRestart"]
 
-    yield trial
-    if trial.node.settings_file.read_text() != settings:
-        trial.write_settings(settings)
-        trial.agent.send(signal.SIGHUP)
+    yield harness
+    if harness.node.settings_file.read_text() != settings:
+        harness.write_settings(settings)
+        harness.agent.send(signal.SIGHUP)
         await eventually(is_restored, "the settings are as before the test")
-    await trial.clean()
-    await trial.until(lambda: trial.published() == slices, "the slices are as before the test")
+    await harness.clean()
+    await harness.until(lambda: harness.published() == slices, "the slices are as before the test")
 
 
-def trials(stack: AsyncExitStack, link_kind: str) -> MakeTrial:
+def harnesses(stack: AsyncExitStack, link_kind: str) -> MakeHarness:
     """Return the function that makes nodes, which end with the stack."""
 
     async def make(
         *, nri: NriOptions | None = None, api: ApiServer | None = None, defaults: bool = False, **settings: Any
-    ) -> Trial:
+    ) -> Harness:
         folder = make_folder()
         stack.callback(remove_folder, folder)
         dummy = {"count": 4} | ({"linkKind": link_kind} if link_kind != "dummy" else {})
@@ -330,10 +330,10 @@ def trials(stack: AsyncExitStack, link_kind: str) -> MakeTrial:
             SandboxNode(folder, settings=merged, pauses=_PAUSES, timings=timings, nri=nri, api=api)
         )
         node.agent = ForkedAgent.of(node)
-        trial = Trial(node, link_kind)
-        stack.push_async_callback(trial.close)
-        trial.apply(objects.device_class(), objects.device_class("dummy", objects.manager_is("dummy")))
-        return trial
+        harness = Harness(node, link_kind)
+        stack.push_async_callback(harness.close)
+        harness.apply(objects.device_class(), objects.device_class("dummy", objects.manager_is("dummy")))
+        return harness
 
     return make
 
