@@ -75,6 +75,21 @@ def test_del_gets_what_add_got_after_new_settings_or_a_lost_state_folder(tmp_pat
     assert json.loads(deleted[1]) == json.loads(added[1]) | {"prevResult": result}
 
 
+def test_a_plugin_that_reads_late_gets_a_configuration_that_is_larger_than_a_pipe(tmp_path):
+    ipam = {"padding": "x" * 200_000}
+    provider(tmp_path, f"sleep 0.3; {LOGGING}", ipam=ipam).assign()
+
+    _command, _arguments, config = (tmp_path / "ipam.log").read_text().split(" ", 2)
+    assert json.loads(config)["ipam"]["padding"] == ipam["padding"]
+
+
+def test_a_plugin_that_does_not_read_its_configuration_fails_with_its_own_message(tmp_path):
+    running = provider(tmp_path, "echo panic >&2; exit 2", ipam={"padding": "x" * 200_000})
+
+    with pytest.raises(DeviceError, match="failed ADD: panic"):
+        running.assign()
+
+
 def test_del_has_no_previous_result_before_version_0_4(tmp_path):
     running = provider(tmp_path, LOGGING, cni_version="0.3.1")
     running.release(running.assign())

@@ -9,14 +9,12 @@ import ipaddress
 import json
 import os
 import subprocess
-import tempfile
 import threading
 import time
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 from subprocess import PIPE
-from typing import IO
 
 from dragoman_hookspecs import AssignedAddresses, DeviceError, JsonObject, Parameters, Route
 from dragoman_kit.parameter_rules import check_values
@@ -69,13 +67,9 @@ class Invocation:
             "CNI_PATH": str(Path(self.binary).parent),
         }
         try:
-            # A file and not a pipe, because ``communicate`` does not go on writing its input after its first timeout.
-            with _anonymous_file() as config:
-                config.write(json.dumps(self.config).encode())
-                config.seek(0)
-                process = subprocess.Popen(  # noqa: S603 - only the host's settings can name the program
-                    [self.binary], env=environment, pass_fds=[lock], stdin=config, stdout=PIPE, stderr=PIPE
-                )
+            process = subprocess.Popen(  # noqa: S603 - only the host's settings can name the program
+                [self.binary], env=environment, pass_fds=[lock], stdin=PIPE, stdout=PIPE, stderr=PIPE
+            )
         except OSError as error:
             raise DeviceError(f"cannot run {self}: {error.strerror}; install it where the agent sees it") from error
 
@@ -95,22 +89,14 @@ class Invocation:
     ) -> tuple[bytes, bytes]:
         timeout = max(self.timeout, _ON_LINK_SECONDS) if cancelled else self.timeout
         deadline = time.monotonic() + timeout
+        config: bytes | None = json.dumps(self.config).encode()
         while time.monotonic() < deadline:
             if cancelled and cancelled.is_set():
                 raise DeviceError(f"{command} of {self} was cancelled")
             with contextlib.suppress(subprocess.TimeoutExpired):
-                return process.communicate(timeout=_POLL_SECONDS)
+                return process.communicate(config, timeout=_POLL_SECONDS)
+            config = None  # ``communicate`` takes its input once, and later calls write the rest of it
         raise DeviceError(f"{self} did not finish {command} within {timeout:g} s")
-
-
-def _anonymous_file() -> IO[bytes]:
-    """Return a file in memory, which needs no writable folder, or else a temporary file.
-
-    A Python that was built for an old glibc, such as conda's, lacks ``memfd_create``.
-    """
-    if hasattr(os, "memfd_create"):
-        return os.fdopen(os.memfd_create("cni-config"), "w+b")
-    return tempfile.TemporaryFile()
 
 
 def parse_result(output: bytes) -> AssignedAddresses:
