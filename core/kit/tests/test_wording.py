@@ -1,11 +1,17 @@
 import pytest
 
-from dragoman_kit.wording import similar_names, some
+from dragoman_kit.wording import as_utf8, similar_names, some
 
 
 @pytest.mark.parametrize(("names", "text"), [("", ""), ("abc", "a, b, c"), ("abcde", "a, b, c and 2 more")])
 def test_names_beyond_the_limit_are_counted(names, text):
     assert some(list(names)) == text
+
+
+def test_only_what_utf8_cannot_encode_is_replaced():
+    name = b"caf\xc3\xa9-\xe9".decode(errors="surrogateescape")
+
+    assert as_utf8(name) == "café-?"
 
 
 def test_similar_names_keep_their_case_and_come_closest_first():

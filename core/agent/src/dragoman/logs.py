@@ -21,9 +21,10 @@ from typing import TYPE_CHECKING, Any, TextIO
 import msgspec
 from loguru import logger
 
-from dragoman.text import as_utf8, bounded
+from dragoman.text import bounded
 from dragoman_kit.redaction import redact_text
 from dragoman_kit.timestamps import format_time
+from dragoman_kit.wording import as_utf8
 
 if TYPE_CHECKING:
     from loguru import Message, Record  # exist in the stubs only

@@ -2,13 +2,10 @@
 
 from typing import Final
 
+from dragoman_kit.wording import as_utf8
+
 MAX_MESSAGE: Final = 4096
 """Characters of a message that are kept."""
-
-
-def as_utf8(text: str) -> str:
-    """Replace what UTF-8 cannot encode with ``?``, such as the Latin-1 in a name from ``os.listdir``."""
-    return text if text.isascii() else text.encode(errors="replace").decode()
 
 
 def bounded(message: str, limit: int = MAX_MESSAGE) -> str:

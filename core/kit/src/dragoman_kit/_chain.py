@@ -20,7 +20,7 @@ import msgspec
 
 from dragoman_hookspecs import JsonObject, Problem
 from dragoman_kit._problems import converted
-from dragoman_kit.wording import some
+from dragoman_kit.wording import as_utf8, some
 
 
 class Step(enum.StrEnum):
@@ -58,9 +58,8 @@ class Stop(_Record, frozen=True):
     """Attribute values by which the lost devices may be asked for, such as the name of their parent."""
 
     def problem(self) -> Problem:
-        # The round trip replaces characters that cannot be encoded (lone surrogates).
-        cause, advice = (text.encode(errors="replace").decode() for text in (self.cause, self.advice))
-        return Problem(reason=self.step.value, message=cause or self.step.value, advice=advice)
+        message = as_utf8(self.cause) or self.step.value
+        return Problem(reason=self.step.value, message=message, advice=as_utf8(self.advice))
 
 
 class Manager(_Record, frozen=True, kw_only=True):

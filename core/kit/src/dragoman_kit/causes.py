@@ -19,6 +19,7 @@ from dragoman_hookspecs import JsonObject, Problem
 from dragoman_kit._chain import NodeChain
 from dragoman_kit._problems import UNKNOWN, Facts, OptionalFacts, ReportedProblem, read_facts, read_problems
 from dragoman_kit.json_access import list_at
+from dragoman_kit.wording import as_utf8
 
 __all__ = ["HOST_USES_LINK", "DeviceOutage", "NodeCauses", "NodeChain", "link_outage", "not_offered"]
 
@@ -36,9 +37,9 @@ def link_outage(message: str, *, down: Sequence[str] = (), no_carrier: Sequence[
         steps.append(f"bring {' and '.join(down)} up on the node, unless the outage is intended")
     return Problem(
         reason="NoCarrier" if no_carrier else "LinkDown",
-        message=_encodable(message),
-        advice=_encodable(", or ".join(steps)),
-        links=tuple(map(_encodable, (*no_carrier, *down))),
+        message=as_utf8(message),
+        advice=as_utf8(", or ".join(steps)),
+        links=tuple(map(as_utf8, (*no_carrier, *down))),
     )
 
 
@@ -46,9 +47,9 @@ def not_offered(reason: str, headline: str, evidence: str, *, link: str = "", en
     """Return a cause for ``Inventory.with_causes`` whose message is ``headline: evidence``. Empty names are dropped."""
     return Problem(
         reason=reason,
-        message=_encodable(f"{headline}: {evidence}"),
-        evidence=_encodable(evidence),
-        links=(_encodable(link),) if link else (),
+        message=as_utf8(f"{headline}: {evidence}"),
+        evidence=as_utf8(evidence),
+        links=(as_utf8(link),) if link else (),
         entries=tuple(filter(None, entries)),
     )
 
@@ -155,13 +156,13 @@ def _as_cause(message: str, facts: OptionalFacts) -> Problem:
         with contextlib.suppress(ValueError):
             return Problem(
                 reason=facts.reason or UNKNOWN,
-                message=_encodable(message),
+                message=as_utf8(message),
                 advice=facts.advice,
                 links=facts.links,
                 entries=facts.entries,
                 evidence=facts.evidence,
             )
-    return Problem(reason=UNKNOWN, message=_encodable(message))
+    return Problem(reason=UNKNOWN, message=as_utf8(message))
 
 
 def _absent(problems: Iterable[ReportedProblem]) -> dict[tuple[str, str], Problem]:
@@ -188,8 +189,3 @@ def _left_to_host(problems: Iterable[ReportedProblem], withheld: Mapping[str, Pr
 
 def _is_text_only_warning(problem: ReportedProblem) -> bool:
     return problem.reason == "DevicesNotOffered" and (not problem.facts or problem.facts == Facts())
-
-
-def _encodable(text: str) -> str:
-    """Replace what UTF-8 cannot encode. The kernel allows such bytes in a link's name."""
-    return text.encode(errors="replace").decode()

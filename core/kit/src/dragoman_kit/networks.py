@@ -15,6 +15,7 @@ from typing import ClassVar, Final
 from dragoman_hookspecs import Device, JsonObject
 from dragoman_kit import entries
 from dragoman_kit.json_access import text_at
+from dragoman_kit.wording import as_utf8
 
 __all__ = [
     "HOST_ADDRESS",
@@ -211,5 +212,5 @@ class VfCount:
         identifier = re.sub("[^A-Za-z0-9]", "_", resource_name)[:28]
         if identifier == resource_name:
             return f"vfs_{identifier}"
-        digest = hashlib.sha256(resource_name.encode(errors="replace")).hexdigest()
+        digest = hashlib.sha256(as_utf8(resource_name).encode()).hexdigest()
         return f"vfs_{identifier[:19]}_{digest[:8]}"

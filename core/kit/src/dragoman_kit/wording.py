@@ -1,9 +1,14 @@
-"""Parts of messages: a shortened list, and the names for "did you mean"."""
+"""Parts of messages: a shortened list, the names for "did you mean", and text that can be encoded."""
 
 import difflib
 from collections.abc import Iterable, Sequence
 
-__all__ = ["similar_names", "some"]
+__all__ = ["as_utf8", "similar_names", "some"]
+
+
+def as_utf8(text: str) -> str:
+    """Replace what UTF-8 cannot encode with ``?``. The kernel allows such bytes in the name of a link or file."""
+    return text.encode(errors="replace").decode()
 
 
 def some(names: Sequence[str], limit: int = 3) -> str:

@@ -20,6 +20,7 @@ from dragoman.standard.plugins import PLUGIN_KEYS
 from dragoman_hookspecs import JsonObject
 from dragoman_kit import documents, schema
 from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
+from dragoman_kit.wording import as_utf8
 
 NAME: Final = "dragoman"
 LABELS: Final = {"app.kubernetes.io/name": NAME}
@@ -177,7 +178,7 @@ def _read(path: str, content: Any, elsewhere: str = "") -> Values:
     try:
         if isinstance(content, str):
             text = content
-            data = next(iter(documents.parse(text.encode(errors="replace"))), None)
+            data = next(iter(documents.parse(as_utf8(text).encode())), None)
     except documents.DocumentError as error:
         return Values(path, {}, error=f"the values in this string cannot be read: {error}", unparsed=text)
     if not isinstance(data, dict | None):

@@ -24,6 +24,7 @@ from dragoman_kit.causes import link_outage
 from dragoman_kit.hardware import pci, queues
 from dragoman_kit.host import host_links, identity, parents, tags
 from dragoman_kit.netlink import LinkInfo, Netlink, step
+from dragoman_kit.wording import as_utf8
 from dragoman_rxqueue.settings import Iface
 
 CAPACITY = "rxQueues"
@@ -56,7 +57,7 @@ class Nic:
     @property
     def printable_name(self) -> str:
         """The link's name for messages. The kernel allows bytes in a name that are not UTF-8."""
-        return self.link.name.encode(errors="replace").decode()
+        return as_utf8(self.link.name)
 
     def problem(self, count: int) -> Problem | None:
         """Return why ``count`` queues cannot be reserved, or None if they can."""

@@ -13,8 +13,8 @@ from typing import Any
 
 import msgspec
 
-from dragoman.text import as_utf8
 from dragoman_hookspecs import DragomanError, JsonObject
+from dragoman_kit.wording import as_utf8
 
 VERSION = 1
 REQUEST_LIMIT = 1 << 20
@@ -93,7 +93,7 @@ def encode_result(value: object) -> bytes:
     try:
         return msgspec.json.encode(answer) + b"\n"
     except UnicodeEncodeError:  # The kernel allows any bytes in the name of a link or file.
-        return json.dumps(msgspec.to_builtins(answer), ensure_ascii=False).encode(errors="replace") + b"\n"
+        return as_utf8(json.dumps(msgspec.to_builtins(answer), ensure_ascii=False)).encode() + b"\n"
 
 
 def encode_error(kind: str, message: str) -> bytes:

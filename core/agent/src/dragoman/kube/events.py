@@ -16,6 +16,7 @@ from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import MERGE_PATCH, KubeClient, decode
 from dragoman.model.claims.status import Event
 from dragoman.model.errors import Unavailable
+from dragoman.model.slices.limits import cut
 from dragoman_hookspecs import DragomanError, JsonObject, api_path
 from dragoman_kit.timestamps import format_time
 
@@ -160,7 +161,7 @@ class EventWriter:
                 "uid": subject.uid,
             },
             "reason": event.reason,
-            "message": event.message.encode(errors="replace")[:_MAX_MESSAGE_BYTES].decode(errors="ignore"),
+            "message": cut(event.message, _MAX_MESSAGE_BYTES),
             "type": "Warning" if event.warning else "Normal",
             "count": waiting.count,
             "firstTimestamp": waiting.first,

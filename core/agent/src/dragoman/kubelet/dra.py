@@ -7,9 +7,10 @@ from loguru import logger
 
 from dragoman.kubelet._proto import dra_v1_pb2
 from dragoman.kubelet.calls import Calls
-from dragoman.kubelet.rpc import Handler, clean, service
+from dragoman.kubelet.rpc import Handler, service
 from dragoman.model.claims.claim import ClaimRef, PrepareAnswer, PreparedDevice
 from dragoman.model.services import Claims
+from dragoman_kit.wording import as_utf8
 
 DRA_VERSION: Final = "v1.DRAPlugin"
 """The service's name at registration."""
@@ -46,7 +47,7 @@ class _Dra:
         for claim in claims:
             answer = answers.get(claim.uid) or PrepareAnswer(error=f"prepare of {claim}: {failure}")
             if answer.error:
-                response.claims[claim.uid].error = clean(answer.error)
+                response.claims[claim.uid].error = as_utf8(answer.error)
             else:
                 response.claims[claim.uid].devices.extend(map(self._device, answer.devices))
         return response
@@ -59,7 +60,7 @@ class _Dra:
 
         response = dra_v1_pb2.NodeUnprepareResourcesResponse()
         for claim in claims:
-            response.claims[claim.uid].error = clean(answers.get(claim.uid, f"unprepare of {claim}: {failure}"))
+            response.claims[claim.uid].error = as_utf8(answers.get(claim.uid, f"unprepare of {claim}: {failure}"))
         return response
 
     def _device(self, device: PreparedDevice) -> Any:

@@ -37,11 +37,6 @@ def call(channel: grpc.aio.Channel, file: FileDescriptor, path: str) -> Any:
     )
 
 
-def clean(text: str) -> str:
-    """Make a string valid for protobuf: undecodable bytes, as from a file name, become question marks."""
-    return text.encode("utf-8", "replace").decode("utf-8")
-
-
 def _handler(method: MethodDescriptor, function: Method) -> grpc.RpcMethodHandler[Any, Any]:
     factory = grpc.unary_stream_rpc_method_handler if method.server_streaming else grpc.unary_unary_rpc_method_handler
     return factory(

@@ -28,7 +28,7 @@ from dragoman_kit.json_access import text_at
 from dragoman_kit.redaction import redact_text
 from dragoman_kit.reports import ReportedProblem
 from dragoman_kit.schema import dotted
-from dragoman_kit.wording import some
+from dragoman_kit.wording import as_utf8, some
 
 _MAX_STOPS = 3
 """The most stops of one manager at one step."""
@@ -72,7 +72,7 @@ def bounded_stop(step: Step, cause: str, advice: str, values: Iterable[str] = ()
 
 def _published(text: str) -> str:
     """Return a text as it may go to the API server: without secrets, shortened, and valid as UTF-8."""
-    return redact_text(text)[:_MAX_TEXT].encode(errors="replace").decode()
+    return as_utf8(redact_text(text)[:_MAX_TEXT])
 
 
 def plugin_groups(plugins: Iterable[PluginStatus]) -> tuple[PluginGroup, ...]:

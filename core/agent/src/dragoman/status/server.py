@@ -18,6 +18,7 @@ from typing import Any, Final, cast
 from loguru import logger
 
 from dragoman.aio.threads import try_start
+from dragoman_kit.wording import as_utf8
 
 _CONTENT_TYPE: Final = "text/plain; version=0.0.4; charset=utf-8"
 """The content type of Prometheus' text format."""
@@ -101,7 +102,7 @@ class _Handler(BaseHTTPRequestHandler):
 
     def do_GET(self) -> None:
         status, text = self._answer(self.path.partition("?")[0])
-        body = text.encode(errors="replace")
+        body = as_utf8(text).encode()
         self.send_response(status)
         self.send_header("Content-Type", _CONTENT_TYPE)
         self.send_header("Content-Length", str(len(body)))

@@ -6,13 +6,14 @@ from typing import Final
 
 from dragoman_hookspecs import ApiRefused, Cluster, Context, Fault, JsonObject
 from dragoman_kit import controllers
+from dragoman_kit.wording import as_utf8
 
 _MAX_MESSAGE: Final = 1000
 
 
 def shortened(message: str) -> str:
     """Return a message that can be sent, and fits into an event or a line of status."""
-    message = message.encode(errors="replace").decode()
+    message = as_utf8(message)
     return message if len(message) <= _MAX_MESSAGE else f"{message[: _MAX_MESSAGE - 1]}…"
 
 

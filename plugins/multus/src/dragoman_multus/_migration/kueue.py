@@ -18,7 +18,7 @@ from dragoman_kit import documents
 from dragoman_kit.commands.manifests import title
 from dragoman_kit.json_access import object_at
 from dragoman_kit.networks import NUMA_TOKEN_PREFIX
-from dragoman_kit.wording import some
+from dragoman_kit.wording import as_utf8, some
 from dragoman_multus._definition.names import class_name
 from dragoman_multus._definition.network import Network
 from dragoman_multus._json.walk import nested_objects
@@ -267,7 +267,7 @@ def _configuration(body: JsonObject) -> JsonObject | None:
     text = object_at(body, "data").get(_CONFIG_KEY)
     if isinstance(text, str):
         with suppress(documents.DocumentError):
-            candidates += [part for part in documents.parse(text.encode(errors="replace")) if isinstance(part, dict)]
+            candidates += [part for part in documents.parse(as_utf8(text).encode()) if isinstance(part, dict)]
     for candidate in candidates:
         if str(candidate.get("apiVersion")).startswith(f"config.{_GROUP}/"):
             return candidate

@@ -17,6 +17,7 @@ from typing import Any, Final
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit import documents
 from dragoman_kit.json_access import object_at, text_at
+from dragoman_kit.wording import as_utf8
 from dragoman_multus._definition.names import NETWORKS_ANNOTATION
 
 DEFAULT_NETWORK: Final = "v1.multus-cni.io/default-network"
@@ -143,7 +144,7 @@ def _of_object(value: JsonObject) -> Iterator[Mention]:
 def _of_text(text: str, path: str, parents: tuple[JsonObject, ...]) -> Iterator[Mention]:
     """Yield the requests in a string: parse it as YAML if possible, and otherwise search it for the key."""
     try:
-        parsed = [part for part in documents.parse(text.encode(errors="replace")) if isinstance(part, dict | list)]
+        parsed = [part for part in documents.parse(as_utf8(text).encode()) if isinstance(part, dict | list)]
     except documents.DocumentError:
         parsed = []
     for document in parsed:

@@ -11,7 +11,7 @@ from typing import Final
 
 from dragoman_hookspecs import Cluster, Context, Problem
 from dragoman_kit.controllers import Notice, Notices
-from dragoman_kit.wording import some
+from dragoman_kit.wording import as_utf8, some
 from dragoman_policy._findings import ADVICE, NOT_SERVED, PolicyFinding
 from dragoman_policy._names import API_VERSION, KIND
 from dragoman_policy._policy import Policy
@@ -55,7 +55,7 @@ class Reports:
             if policies:
                 summary = self._summaries[policies[0]][reason]
                 message = f"{KIND} {some(policies, 1)}: {summary.message}"
-                yield Problem(reason=reason, message=message.encode(errors="replace").decode(), advice=summary.advice)
+                yield Problem(reason=reason, message=as_utf8(message), advice=summary.advice)
 
 
 def _summaries(findings: Sequence[PolicyFinding]) -> dict[str, PolicyFinding]:

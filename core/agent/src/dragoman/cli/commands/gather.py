@@ -34,6 +34,7 @@ from dragoman_kit.commands.reader import CompactReader
 from dragoman_kit.commands.terminal import printable, status_line
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.redaction import described, redact, redact_text
+from dragoman_kit.wording import as_utf8
 
 type _Parts = Mapping[str, Callable[[], Any]]
 """File names, and the functions that collect their content. An iterator becomes a JSON array."""
@@ -239,6 +240,6 @@ def _compress(name: str, pieces: Iterable[str]) -> tuple[bytes, int]:
     buffer, size = io.BytesIO(), 0
     with gzip.open(buffer, "wb", compresslevel=1) as file, status_line() as show:
         for piece in pieces:
-            size += file.write(piece.encode(errors="replace"))
+            size += file.write(as_utf8(piece).encode())
             show(f"writing {name}: {size // 10**6} MB")
     return buffer.getvalue(), size

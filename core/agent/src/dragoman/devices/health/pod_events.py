@@ -10,6 +10,7 @@ from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.claims.status import Event
 from dragoman_kit.causes import DeviceOutage
 from dragoman_kit.timestamps import format_time
+from dragoman_kit.wording import as_utf8
 
 _MAX_CAUSE = 512
 
@@ -39,8 +40,7 @@ class OutageEvents:
     def report(self, outage: Outage) -> None:
         """Emit the start or the end of an outage, for each pod that has had the device since the outage began."""
         device = outage.device
-        # The round trip through bytes replaces characters that UTF-8 cannot encode.
-        cause = outage.cause[:_MAX_CAUSE].encode(errors="replace").decode()
+        cause = as_utf8(outage.cause[:_MAX_CAUSE])
         pods = {sandbox.pod_uid: (sandbox, title) for sandbox, title in self._users(device)}
 
         start = self._starts.get(device)

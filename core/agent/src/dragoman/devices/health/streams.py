@@ -12,9 +12,10 @@ from loguru import logger
 
 from dragoman.aio.clock import Clock, wait_for
 from dragoman.kubelet._proto import health_v1_pb2, health_v1alpha1_pb2
-from dragoman.kubelet.rpc import Handler, clean, service
+from dragoman.kubelet.rpc import Handler, service
 from dragoman.model.slices.limits import cut
 from dragoman_hookspecs import Health, HealthReport
+from dragoman_kit.wording import as_utf8
 
 MESSAGE_BYTES: Final = 1024
 """The API's limit of a message."""
@@ -116,7 +117,7 @@ def timeout_seconds(timeout: float) -> int:
 
 def short_message(message: str) -> str:
     """Truncate a message to the API's limit. The kubelet would do that too, but possibly within a character."""
-    text = clean(message)
+    text = as_utf8(message)
     if len(text.encode()) <= MESSAGE_BYTES:
         return text
     return cut(text, MESSAGE_BYTES - 3) + "..."

@@ -15,6 +15,7 @@ from dragoman.kube.client.decoding import read
 from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.errors import Unavailable
 from dragoman_hookspecs import ApiRefused
+from dragoman_kit.wording import as_utf8
 
 REPLACED = "Replaced"
 """Our own ``ApiError`` reason: the claim's name now belongs to another claim."""
@@ -43,7 +44,7 @@ def redact(text: bytes, secrets: Iterable[str]) -> bytes:
     """Replace secrets in another program's output. Very short values are kept: they match ordinary words."""
     for secret in secrets:
         if len(secret) >= _SHORTEST_SECRET:
-            text = text.replace(secret.encode(errors="replace"), REDACTED.encode())
+            text = text.replace(as_utf8(secret).encode(), REDACTED.encode())
     return text
 
 

@@ -16,6 +16,7 @@ from typing import NamedTuple
 
 from dragoman_hookspecs import Device, Link, LinkSource, Problem, Target
 from dragoman_kit.causes import link_outage
+from dragoman_kit.wording import as_utf8
 
 
 class HostLink(NamedTuple):
@@ -141,7 +142,7 @@ def dependency_problem(device: Device, topology: Topology) -> Problem | None:
     for name in device.depends_on:
         link = topology.links.get(name)
         if link is None:
-            shown = name.encode(errors="replace").decode()
+            shown = as_utf8(name)
             return Problem(reason="NoParent", message=f"host link {shown} does not exist", links=(shown,))
         if not link.up:
             return link_outage(f"host link {name} is down", down=[name])

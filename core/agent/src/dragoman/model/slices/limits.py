@@ -6,6 +6,7 @@ from dataclasses import dataclass
 
 from dragoman_allocator import semver
 from dragoman_hookspecs import DragomanError, rules
+from dragoman_kit.wording import as_utf8
 
 ENTRIES_PER_DEVICE = 32
 """Attributes and capacities of a device, together."""
@@ -115,4 +116,4 @@ def is_semver(text: str) -> bool:
 
 def cut(text: str, limit: int = STRING_BYTES) -> str:
     """Truncate to a number of UTF-8 bytes, on a character boundary. Invalid Unicode becomes a question mark."""
-    return text.encode(errors="replace")[:limit].decode(errors="ignore")
+    return as_utf8(text).encode()[:limit].decode(errors="ignore")

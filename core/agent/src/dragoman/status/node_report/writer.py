@@ -44,6 +44,7 @@ from dragoman_kit.host import host_links
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.reports import ReportedProblem
 from dragoman_kit.timestamps import format_time
+from dragoman_kit.wording import as_utf8
 
 _DEBOUNCE = 1.0
 """The fewest seconds between two checks, so that a burst of pods causes one write."""
@@ -275,6 +276,6 @@ def _link_names() -> list[str] | None:
     """Return the names of the host's links, with bytes that are not UTF-8 replaced, or None if they cannot be read."""
     try:
         with Netlink() as netlink:
-            return [link.name.encode(errors="replace").decode() for link in host_links(netlink)]
+            return [as_utf8(link.name) for link in host_links(netlink)]
     except DragomanError, OSError:
         return None

@@ -7,6 +7,7 @@ from typing import Final
 
 from dragoman_allocator import names
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.wording import as_utf8
 from dragoman_testkit.sandbox.apiserver.errors import Cause, bad_request
 from dragoman_testkit.sandbox.apiserver.resources import Resource
 
@@ -23,7 +24,7 @@ def check_config_map(new: JsonObject, old: JsonObject | None) -> Iterator[Cause]
         size = sum(len(base64.b64decode(re.sub(r"[\r\n]", "", value), validate=True)) for value in binaries.values())
     except ValueError as error:
         raise bad_request(f"binaryData: a value is not base64: {error}") from error
-    size += sum(len(value.encode(errors="replace")) for value in texts.values())
+    size += sum(len(as_utf8(value).encode()) for value in texts.values())
 
     for why in names.subdomain(new["metadata"]["name"]):
         yield Cause("metadata.name", "FieldValueInvalid", why)
