@@ -3,6 +3,7 @@
 import threading
 from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager
+from datetime import datetime
 from pathlib import Path
 from typing import NoReturn, Protocol
 
@@ -17,6 +18,10 @@ class Cluster(Protocol):
     or the kind is not served; 409: it was changed or replaced; 422: not valid), and ``DragomanError`` where it does not
     answer. All may be called from any thread. Put names and selectors into a path with ``api_path``.
     """
+
+    @property
+    def server_time(self) -> datetime | None:
+        """The API server's clock at its latest answer, to the second, or None if that is unknown."""
 
     def get(self, path: str) -> JsonObject:
         """Read one object, or what a path with a query names, such as one page of a collection."""
@@ -68,6 +73,8 @@ class Connect(Protocol):
 
 class NoCluster:
     """The default of ``Context.cluster`` outside the agent. Every call fails, as if the API server did not answer."""
+
+    server_time = None
 
     def _fail(self, *_arguments: object, **_keywords: object) -> NoReturn:
         raise DragomanError(

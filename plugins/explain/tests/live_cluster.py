@@ -17,6 +17,7 @@ class Server:
     """Answers reads from a table; what is not in it does not exist."""
 
     namespace = "default"
+    server_time = None
 
     def __init__(self, version: str, minor: str, **collections: list[Json]) -> None:
         self.objects: dict[str, JsonObject] = {

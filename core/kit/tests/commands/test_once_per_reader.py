@@ -36,4 +36,15 @@ def test_a_reader_need_not_be_hashable():
     class Unhashable(Reader):
         asked: list
 
-    assert first(Unhashable([]), "a") == "a"
+    reader = Unhashable([])
+    assert [first(reader, "a"), first(reader, "a")] == ["a", "a"]
+    assert reader.asked == ["a"]
+
+
+def test_two_functions_do_not_share_results():
+    @once_per_reader
+    def count(objects, namespace):
+        return len(objects.list(NODES, namespace))
+
+    reader = Reader()
+    assert (first(reader, "a"), count(reader, "a")) == ("a", 1)

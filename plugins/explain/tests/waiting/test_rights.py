@@ -43,6 +43,8 @@ WORLDS = {
 class Guarded:
     """Serves objects, and forbids the collections and names that end a path."""
 
+    server_time = None
+
     namespace = "default"
 
     def __init__(self, objects, forbidden):

@@ -54,7 +54,7 @@ class KubeCluster:
 
     @property
     def server_time(self) -> datetime | None:
-        """The API server's clock at its latest answer, for ``ClusterReader``."""
+        """The API server's clock at its latest answer."""
         return self._client.server_time
 
     def get(self, path: str) -> JsonObject:

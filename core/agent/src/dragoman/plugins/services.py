@@ -5,6 +5,7 @@ Neither outlives that object's ``stop`` hook.
 
 import threading
 from collections.abc import Callable, Sequence
+from datetime import datetime
 
 from dragoman.model.errors import Unavailable
 from dragoman.plugins.redacting import redacted_errors
@@ -28,6 +29,12 @@ class PluginCluster:
     def is_open(self) -> bool:
         """Whether calls are passed on."""
         return self._connection is not None
+
+    @property
+    def server_time(self) -> datetime | None:
+        """The API server's clock at its latest answer, or None while closed."""
+        connection = self._connection
+        return connection[0].server_time if connection else None
 
     def open(self, cluster: Cluster) -> None:
         """Pass calls on to this cluster."""

@@ -1,7 +1,6 @@
 """Reads Kubernetes objects for a ``dragoman`` command, with the rights of the command's user."""
 
 import functools
-import weakref
 from collections.abc import Callable, Hashable, Mapping, Sequence
 from datetime import datetime
 from http import HTTPStatus
@@ -37,8 +36,7 @@ class ClusterReader:
     @property
     def server_time(self) -> datetime | None:
         """The API server's clock at its latest answer, to the second, or None if that is unknown."""
-        # Not part of ``Cluster``, which plugins implement in their tests.
-        return getattr(self._cluster, "server_time", None)
+        return self._cluster.server_time
 
     def list(
         self, kind: ObjectKind, namespace: str = "", *, fields: _Selector = None, labels: _Selector = None
@@ -192,16 +190,15 @@ def once_per_reader[**P, T](
 
     An explainer is called for each pod with the same readers. Use this for work that is the same for all pods, such as
     decoding every claim. Callers must not change the result.
+
+    As with ``functools.cached_property``, the results are kept in the reader's ``__dict__``. So a test's fake reader
+    cannot have slots.
     """
-    caches: weakref.WeakKeyDictionary[ObjectReader, dict[Hashable, T]] = weakref.WeakKeyDictionary()
 
     @functools.wraps(function)
     def cached(objects: ObjectReader, /, *args: P.args, **kwargs: P.kwargs) -> T:
-        try:
-            results = caches.setdefault(objects, {})
-        except TypeError:  # The protocol does not demand that a reader can be hashed or weakly referenced.
-            results = {}
-        key = args, tuple(kwargs.items())
+        results: dict[Hashable, T] = vars(objects).setdefault("_once_per_reader", {})
+        key = cached, args, tuple(kwargs.items())
         if key not in results:
             results[key] = function(objects, *args, **kwargs)
         return results[key]

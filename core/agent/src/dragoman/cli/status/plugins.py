@@ -28,7 +28,7 @@ from dragoman_kit.redaction import described, redact_text
 from dragoman_kit.reports import ReportedProblem
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class _Nearby:
     """An ``ObjectReader`` that limits the slices to the overview's driver and node.
 
