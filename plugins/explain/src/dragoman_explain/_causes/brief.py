@@ -32,7 +32,7 @@ from dragoman_explain._model.phrases import (
     of_reason,
     with_titles,
 )
-from dragoman_explain._model.report import Held, NodeReport, Report, State
+from dragoman_explain._model.report import Held, NodeOutcome, Report, State
 from dragoman_explain._waiting import headlines
 from dragoman_explain._waiting.start_failures import NodeFailure
 from dragoman_hookspecs import Cause
@@ -174,7 +174,7 @@ def _is_of_interest(held: Held, titles: Titles) -> bool:
     return ("ResourceClaim", held.claim) not in titles or bool(held.waits or held.causes)
 
 
-def _unexplained_nodes(report: Report) -> list[NodeReport]:
+def _unexplained_nodes(report: Report) -> list[NodeOutcome]:
     """Return the nodes that no cause explains.
 
     A main cause that names no nodes explains all of them, unless it is only a guess at a misspelling.
@@ -186,7 +186,7 @@ def _unexplained_nodes(report: Report) -> list[NodeReport]:
     return [node for node in report.nodes if node.node not in explained]
 
 
-def _node(report: Report, node: NodeReport, devices: int) -> NodeReport:
+def _node(report: Report, node: NodeOutcome, devices: int) -> NodeOutcome:
     """Return the brief form of a node's report, without the details of generated classes and claims."""
     generated_classes = _origins(report, "DeviceClass")
     generated_claims = _origins(report, "ResourceClaim")
@@ -215,7 +215,7 @@ def _node(report: Report, node: NodeReport, devices: int) -> NodeReport:
     )
 
 
-def _cause_on(report: Report, node: NodeReport) -> str:
+def _cause_on(report: Report, node: NodeOutcome) -> str:
     """Return why the subject does not fit on the node, with classes called by their titles."""
     if node.misfit is None:
         return node.text
@@ -246,7 +246,7 @@ def _of_class(request: RequestReasons) -> Mapping[Check, int]:
     return {check: number for check, number in request.causes.items() if check is not Check.CLASS_SELECTOR}
 
 
-def _shortfall(request: RequestReasons, title: str, node: NodeReport) -> str:
+def _shortfall(request: RequestReasons, title: str, node: NodeOutcome) -> str:
     """Describe how many devices a request wants, and why those of its class on this node do not fit."""
     counts = _of_class(request)
     subject = "its limit" if OF_LIMIT.fullmatch(request.request) else f"request {request.request}"
@@ -275,7 +275,7 @@ def _checks(device: DeviceReasons) -> set[Check]:
     return {finding.check for finding in device.findings}
 
 
-def _near_misses(request: RequestReasons, node: NodeReport, devices: int) -> Iterator[str]:
+def _near_misses(request: RequestReasons, node: NodeOutcome, devices: int) -> Iterator[str]:
     """Yield a line for up to ``devices`` devices that pass all selectors but fail another check."""
     unfit = (candidate for candidate in request.devices if candidate.findings and not candidate.foreign)
     selected = [candidate for candidate in unfit if Check.REQUEST_SELECTOR not in _checks(candidate)]
@@ -285,7 +285,7 @@ def _near_misses(request: RequestReasons, node: NodeReport, devices: int) -> Ite
         yield f"{name}: {'; '.join(texts)}"
 
 
-def _finding(finding: Finding, device: DeviceId, node: NodeReport) -> str:
+def _finding(finding: Finding, device: DeviceId, node: NodeOutcome) -> str:
     """Return the text of a check that a device fails. For its driver's health taint, say why it is unhealthy."""
     driver, _pool, _name = device
     is_health = finding.check is Check.TAINT and finding.data["taint"].get("key") == f"{driver}/unhealthy"

@@ -28,7 +28,7 @@ from dragoman_allocator.reasons import RequestReasons
 from dragoman_explain._causes.cluster_configs import RejectedConfig, UnappliedConfig
 from dragoman_explain._causes.node_facts import ENTRY, MANAGER, POOL, ClusterFacts, NodeFacts
 from dragoman_explain._model.cluster_state import ClusterState
-from dragoman_explain._model.report import NodeReport, Report, State
+from dragoman_explain._model.report import NodeOutcome, Report, State
 from dragoman_explain._waiting.selectors import SELECTOR_CHECKS, selectors_of
 from dragoman_hookspecs import Cause, Problem
 from dragoman_kit.commands.terminal import node_names
@@ -119,12 +119,12 @@ def _causes(report: Report, failures: dict[_Failure, dict[str, None]], explained
     return causes
 
 
-def _selects_nothing(node: NodeReport) -> bool:
+def _selects_nothing(node: NodeOutcome) -> bool:
     """Return whether the node has a request whose selectors reject every device there."""
     return any(not request.fits and request.causes.keys() <= SELECTOR_CHECKS for request in node.short)
 
 
-def _searches(cluster: ClusterState, report: Report, node: NodeReport, facts: ClusterFacts) -> Iterator[_Search]:
+def _searches(cluster: ClusterState, report: Report, node: NodeOutcome, facts: ClusterFacts) -> Iterator[_Search]:
     """Yield a search for each request that finds no device of the driver on the node.
 
     A request is skipped if a plugin has generated its class, as for a Multus definition.

@@ -2,9 +2,8 @@
 
 It also replaces the advice to tolerate that taint, or that of an unwritable ledger, which would only hide the cause.
 
-The report is that of ``dragoman explain``. It has an outcome for each node (this package's own class ``NodeReport``),
-in which ``short`` lists the requests that lack devices. A *finding* is one of the allocator's checks that a device
-fails, and a *remedy* is a change that would make the request fit.
+A *finding* is one of the allocator's checks that a device fails, and a *remedy* is a change that would make the request
+fit.
 """
 
 from collections import defaultdict
@@ -16,7 +15,7 @@ from dragoman_allocator.reasons import Remedy, RequestReasons
 from dragoman_allocator.reasons.checking import UNWANTED
 from dragoman_explain._causes.brief import class_title
 from dragoman_explain._model import node_reports
-from dragoman_explain._model.report import NodeReport, Report
+from dragoman_explain._model.report import NodeOutcome, Report
 from dragoman_hookspecs import Cause, DragomanError, ObjectReader, Problem
 from dragoman_kit.commands.terminal import node_names
 
@@ -86,8 +85,8 @@ def unhealthy_devices(objects: ObjectReader, driver: str) -> Iterator[tuple[Devi
 
 
 def _with_repair_advice(
-    node: NodeReport, tainted: Sequence[DeviceId], known: Mapping[DeviceId, Problem], key: str
-) -> NodeReport:
+    node: NodeOutcome, tainted: Sequence[DeviceId], known: Mapping[DeviceId, Problem], key: str
+) -> NodeOutcome:
     """Return the node's report with its devices' problems, and with a repair as the remedy instead of a toleration."""
     if not tainted or node.reasons is None:
         return node
@@ -99,13 +98,13 @@ def _with_repair_advice(
     return replace(_without_toleration(node, key, repair), unhealthy=unhealthy)
 
 
-def _with_disk_advice(node: NodeReport, driver: str) -> NodeReport:
+def _with_disk_advice(node: NodeOutcome, driver: str) -> NodeOutcome:
     advice = "free or repair the node's disk, which its agent cannot write; dragoman status --cluster shows the error"
     repair = Remedy(kind="repair", text=advice, data={"node": node.node})
     return _without_toleration(node, f"{driver}/ledger-unwritable", repair)
 
 
-def _without_toleration(node: NodeReport, key: str, repair: Remedy) -> NodeReport:
+def _without_toleration(node: NodeOutcome, key: str, repair: Remedy) -> NodeOutcome:
     """Return the node's report with ``repair`` in place of the remedy to tolerate the taint ``key``."""
     if node.reasons is None or not node.reasons.remedies:
         return node

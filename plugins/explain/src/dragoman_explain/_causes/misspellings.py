@@ -19,7 +19,7 @@ from dragoman_allocator.objects import Attribute
 from dragoman_allocator.reasons import Finding, RequestReasons
 from dragoman_explain._causes.node_facts import ClusterFacts
 from dragoman_explain._model.cluster_state import ClusterState
-from dragoman_explain._model.report import NodeReport, Rejection, Report, State
+from dragoman_explain._model.report import NodeOutcome, Rejection, Report, State
 from dragoman_explain._waiting.selectors import SELECTOR_CHECKS
 from dragoman_hookspecs import Cause
 from dragoman_kit.wording import similar_names, some
@@ -196,7 +196,7 @@ def _values(attribute: Attribute) -> list[str | int]:
     return [*scalars, *(attribute.strings or ()), *(attribute.ints or ())]
 
 
-def _decisive_rejections(node: NodeReport) -> list[Rejection]:
+def _decisive_rejections(node: NodeOutcome) -> list[Rejection]:
     """Return the rejections that are errors, or that leave a request no device that it could wait for."""
     if errors := [rejection for rejection in node.rejections if rejection.error]:
         return errors

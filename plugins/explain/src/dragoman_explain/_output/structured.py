@@ -12,7 +12,7 @@ from dragoman_allocator.errors import Reason
 from dragoman_allocator.eviction import Cause, Eviction
 from dragoman_explain._answer import Answer
 from dragoman_explain._input.object_names import short
-from dragoman_explain._model.report import Held, NodeReport, Rejection, Report
+from dragoman_explain._model.report import Held, NodeOutcome, Rejection, Report
 from dragoman_explain._model.store import Unusable
 from dragoman_explain._output import link_table
 from dragoman_hookspecs import JsonObject
@@ -106,7 +106,7 @@ def _cause(cause: Cause) -> JsonObject:
     }
 
 
-def _node(node: NodeReport) -> JsonObject:
+def _node(node: NodeOutcome) -> JsonObject:
     stuck = node.reasons is not None and node.reasons.results is None
     optional: JsonObject = {
         "permanent": node.permanent,

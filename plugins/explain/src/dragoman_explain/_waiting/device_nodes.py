@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.objects import AllocationResult
 from dragoman_explain._model.cluster_state import ClusterState
-from dragoman_explain._model.report import NodeReport
+from dragoman_explain._model.report import NodeOutcome
 from dragoman_explain._waiting.selectors import allocated_attributes
 from dragoman_explain._waiting.subjects import Subject
 from dragoman_hookspecs import Cause, DeviceManager, JsonObject, merge_parameters, select_parameters
@@ -17,7 +17,11 @@ from dragoman_kit import device_nodes
 
 
 def unused_nodes(
-    cluster: ClusterState, subject: Subject, nodes: Sequence[NodeReport], driver: str, managers: Sequence[DeviceManager]
+    cluster: ClusterState,
+    subject: Subject,
+    nodes: Sequence[NodeOutcome],
+    driver: str,
+    managers: Sequence[DeviceManager],
 ) -> Cause | None:
     """Return the cause for device nodes that no container gets, if there are any.
 

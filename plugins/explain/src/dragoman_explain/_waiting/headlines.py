@@ -3,10 +3,10 @@
 from collections.abc import Iterable, Sequence
 
 from dragoman_explain._model.phrases import Phrase, joined
-from dragoman_explain._model.report import NodeReport, State
+from dragoman_explain._model.report import NodeOutcome, State
 
 
-def blocked(reasons: Iterable[str], bound_to: str, nodes: Sequence[NodeReport]) -> str:
+def blocked(reasons: Iterable[str], bound_to: str, nodes: Sequence[NodeOutcome]) -> str:
     """Describe a subject that is stuck whichever devices are free."""
     where = f"on node {bound_to} " if bound_to else ""
     would_fit = any(node.state is State.FITS for node in nodes) and not any(node.fatal for node in nodes)
@@ -14,7 +14,7 @@ def blocked(reasons: Iterable[str], bound_to: str, nodes: Sequence[NodeReport]) 
     return Phrase(f"stuck {where}because ", joined("; ", reasons), then)
 
 
-def fitting_nodes(nodes: Sequence[NodeReport]) -> str:
+def fitting_nodes(nodes: Sequence[NodeOutcome]) -> str:
     """Name the nodes on which a subject fits. There must be one."""
     if len(nodes) == 1:
         return f"node {nodes[0].node}"

@@ -16,7 +16,7 @@ from dragoman_allocator.objects import DeviceResult, ResourceClaim
 from dragoman_allocator.reasons import DeviceReasons, NodeReasons, RequestReasons
 from dragoman_allocator.reasons.words import nearest
 from dragoman_explain._model.cluster_state import ClusterState
-from dragoman_explain._model.report import Misfit, NodeReport, State
+from dragoman_explain._model.report import Misfit, NodeOutcome, State
 from dragoman_explain._waiting import holders
 
 
@@ -26,7 +26,7 @@ def describe(
     now: NodeReasons,
     idle: NodeReasons | None,
     devices: int | None,
-) -> NodeReport:
+) -> NodeOutcome:
     """Return the report of a node on which the claims do not fit, with up to ``devices`` near misses per request.
 
     ``now`` is why they do not fit at present. ``idle`` is why they would not fit even if no device were in use; it
@@ -65,7 +65,7 @@ def describe(
         notes.append(f"to monitor an unhealthy device, give the request a toleration for the taint {key}")
 
     nearest_device = nearest(short[0]) if short else ""
-    return NodeReport(
+    return NodeOutcome(
         node=now.node,
         state=State.STUCK,
         text="; nearest: ".join(filter(None, [cause, nearest_device])),

@@ -18,7 +18,7 @@ from dragoman_explain._model.phrases import (
     Phrase,
     claim_mention,
 )
-from dragoman_explain._model.report import NodeReport, State
+from dragoman_explain._model.report import NodeOutcome, State
 from dragoman_explain._waiting.selectors import allocated_attributes
 from dragoman_explain._waiting.start_failures import NodeFailure
 from dragoman_explain._waiting.subjects import Subject
@@ -34,7 +34,7 @@ class ParameterCheck:
     managers: Sequence[DeviceManager] = ()
     _known: dict[str, ParameterFindings] = field(default_factory=dict)
 
-    def of(self, world: ClusterState, subject: Subject, nodes: Sequence[NodeReport]) -> tuple[list[Reason], list[str]]:
+    def of(self, world: ClusterState, subject: Subject, nodes: Sequence[NodeOutcome]) -> tuple[list[Reason], list[str]]:
         """Return what the node would refuse, and notes.
 
         ``subject`` is the pod, claim or template that the user asks about. ``nodes`` has the result on each node that
@@ -94,7 +94,7 @@ class ParameterCheck:
         return [Reason(f"the node refuses its parameters: {fault}", claim_name(claim)) for fault in unreported]
 
 
-def _claim_of_limits(world: ClusterState, subject: Subject, nodes: Sequence[NodeReport]) -> list[ResourceClaim]:
+def _claim_of_limits(world: ClusterState, subject: Subject, nodes: Sequence[NodeOutcome]) -> list[ResourceClaim]:
     """Return the claim that the scheduler would make of a pod's resource limits on the best node, if it fits there."""
     if subject.pod is None or not nodes:
         return []

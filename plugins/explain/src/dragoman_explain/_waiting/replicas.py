@@ -12,7 +12,7 @@ from msgspec import structs
 
 from dragoman_allocator.objects import ResourceClaim
 from dragoman_explain._model.cluster_state import ClusterState
-from dragoman_explain._model.report import NodeReport, Replica, Report, State
+from dragoman_explain._model.report import NodeOutcome, Replica, Report, State
 from dragoman_explain._model.store import Key
 from dragoman_explain._waiting.subjects import Subject
 from dragoman_kit.json_access import text_at
@@ -36,7 +36,7 @@ class Replicas:
     def __init__(self, cluster: ClusterState) -> None:
         self._cluster = cluster
         self._stuck: dict[str, Report] = {}
-        self._fitting: dict[str, tuple[Subject, dict[str, NodeReport]]] = {}
+        self._fitting: dict[str, tuple[Subject, dict[str, NodeOutcome]]] = {}
         """The last pod of each shape, and its results on the nodes where it fits."""
 
     def situation(self, subject: Subject, shape: str) -> str:
@@ -58,7 +58,7 @@ class Replicas:
         replica = Replica(original=original.key, claims=subject.claims, names=_names(original.claims, subject.claims))
         return replace(original, key=subject.key, replica=replica)
 
-    def fitting_nodes(self, subject: Subject, shape: str) -> dict[str, NodeReport]:
+    def fitting_nodes(self, subject: Subject, shape: str) -> dict[str, NodeOutcome]:
         """Return the subject's result on the nodes where an earlier pod of its shape fits, and nothing has changed."""
         if shape not in self._fitting:
             return {}
@@ -99,7 +99,7 @@ def _names(old: Sequence[ResourceClaim], new: Sequence[ResourceClaim]) -> dict[s
     return {one.metadata.name: other.metadata.name for one, other in pairs if one.metadata.name != other.metadata.name}
 
 
-def _renamed(node: NodeReport, namespace: str, names: dict[str, str]) -> NodeReport:
+def _renamed(node: NodeOutcome, namespace: str, names: dict[str, str]) -> NodeOutcome:
     """Return the result on a node where the claims fit, for claims of other names."""
     full_names = {f"{namespace}/{old}": f"{namespace}/{new}" for old, new in names.items()}
     allocations = {full_names.get(name, name): allocation for name, allocation in node.allocations.items()}

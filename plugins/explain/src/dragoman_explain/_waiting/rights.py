@@ -12,7 +12,7 @@ from dataclasses import replace
 
 from dragoman_allocator.allocation import Check
 from dragoman_explain._model.cluster_state import ClusterState
-from dragoman_explain._model.report import NodeReport, State
+from dragoman_explain._model.report import NodeOutcome, State
 from dragoman_explain._model.store import PLURALS, Key, Store
 from dragoman_explain._waiting.subjects import Subject
 
@@ -31,7 +31,7 @@ def unreadable(store: Store) -> list[str]:
     return collections
 
 
-def qualified(cluster: ClusterState, subject: Subject, node: NodeReport) -> NodeReport:
+def qualified(cluster: ClusterState, subject: Subject, node: NodeOutcome) -> NodeOutcome:
     """Return a node's report without the conclusions that unseen objects could overturn."""
     doubts = list(_doubts(cluster, subject))
     if not doubts:
@@ -41,7 +41,7 @@ def qualified(cluster: ClusterState, subject: Subject, node: NodeReport) -> Node
     if node.state is State.FITS or node.fatal or _depends_on_node(cluster, subject, node):
         outcome = f"fits ({node.text})" if node.state is State.FITS else f"does not fit ({node.cause or node.text})"
         text = f"by what you may read it {outcome}; that also depends on {' and on '.join(doubts)}"
-        return NodeReport(node=node.node, state=State.UNDECIDED, text=text, rejections=node.rejections, doubtful=True)
+        return NodeOutcome(node=node.node, state=State.UNDECIDED, text=text, rejections=node.rejections, doubtful=True)
 
     # A remedy is only shown if it is known to help.
     if node.reasons is None:
@@ -70,7 +70,7 @@ def _doubts(cluster: ClusterState, subject: Subject) -> Iterator[str]:
         yield "the pods of other namespaces"
 
 
-def _depends_on_node(cluster: ClusterState, subject: Subject, node: NodeReport) -> bool:
+def _depends_on_node(cluster: ClusterState, subject: Subject, node: NodeOutcome) -> bool:
     """Whether a misfit may be due to the labels, resources or features of a node that is known only by name."""
     if not cluster.store.refused("Node"):
         return False

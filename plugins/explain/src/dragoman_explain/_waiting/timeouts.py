@@ -12,7 +12,7 @@ from dataclasses import replace
 from typing import Final
 
 from dragoman_explain._model.cluster_state import ClusterState
-from dragoman_explain._model.report import NodeReport, Report, State
+from dragoman_explain._model.report import NodeOutcome, Report, State
 from dragoman_explain._model.store import Key
 from dragoman_explain._waiting import headlines
 from dragoman_hookspecs import Cause
@@ -49,7 +49,7 @@ def with_timeouts(cluster: ClusterState, report: Report) -> Report:
     return report
 
 
-def _with_cause(report: Report, text: str, slow: Sequence[NodeReport]) -> Report:
+def _with_cause(report: Report, text: str, slow: Sequence[NodeOutcome]) -> Report:
     cause = Cause(text=text, advice=_way_out([node.node for node in slow]))
     note = f"on node {slow[0].node}, {slow[0].text}"
     return replace(report, causes=[cause, *report.causes], notes=[*report.notes, note])
