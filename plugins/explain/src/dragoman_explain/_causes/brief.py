@@ -217,7 +217,7 @@ def _node(report: Report, node: NodeOutcome, devices: int) -> NodeOutcome:
 
 def _cause_on(report: Report, node: NodeOutcome) -> str:
     """Return why the subject does not fit on the node, with classes called by their titles."""
-    if node.misfit is None:
+    if node.fit_failure is None:
         return node.text
 
     def describe(request: RequestReasons) -> str:
@@ -229,7 +229,7 @@ def _cause_on(report: Report, node: NodeOutcome) -> str:
                 return f"{title} is too low there: {amounts}"
         return _shortfall(request, title, node)
 
-    return node.misfit.text(describe)
+    return node.fit_failure.text(describe)
 
 
 def _lacking_amounts(request: RequestReasons) -> str:

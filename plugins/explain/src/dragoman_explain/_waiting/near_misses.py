@@ -16,7 +16,7 @@ from dragoman_allocator.objects import DeviceResult, ResourceClaim
 from dragoman_allocator.reasons import DeviceReasons, NodeReasons, RequestReasons
 from dragoman_allocator.reasons.words import nearest
 from dragoman_explain._model.cluster_state import ClusterState
-from dragoman_explain._model.report import Misfit, NodeOutcome, State
+from dragoman_explain._model.report import FitFailure, NodeOutcome, State
 from dragoman_explain._waiting import holders
 
 
@@ -34,8 +34,8 @@ def describe(
     """
     main = idle or now
     short = _short_requests(main)
-    misfit = Misfit(reasons=main, assumes_idle=main is not now)
-    cause = f"{_no_match(short)}{misfit.text()}"
+    fit_failure = FitFailure(reasons=main, assumes_idle=main is not now)
+    cause = f"{_no_match(short)}{fit_failure.text()}"
 
     details: list[str] = []
     held: dict[str, None] = {}  # an ordered set of claim names
@@ -70,7 +70,7 @@ def describe(
         state=State.STUCK,
         text="; nearest: ".join(filter(None, [cause, nearest_device])),
         reasons=replace(now, remedies=[holders.advice(cluster, remedy) for remedy in remedies]),
-        misfit=misfit,
+        fit_failure=fit_failure,
         cause=cause,
         details=details,
         notes=notes,

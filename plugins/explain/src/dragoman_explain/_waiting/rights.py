@@ -71,7 +71,7 @@ def _doubts(cluster: ClusterState, subject: Subject) -> Iterator[str]:
 
 
 def _depends_on_node(cluster: ClusterState, subject: Subject, node: NodeOutcome) -> bool:
-    """Whether a misfit may be due to the labels, resources or features of a node that is known only by name."""
+    """Whether a failure may be due to the labels, resources or features of a node that is known only by name."""
     if not cluster.store.refused("Node"):
         return False
     if node.reasons is None:
