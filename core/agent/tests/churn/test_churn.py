@@ -120,7 +120,7 @@ def find(name: str) -> Known:
 
 
 @dataclass(frozen=True)
-class Held:
+class ResourceUsage:
     """What this process holds: descriptors, threads, and memory as blocks of the allocator and as tracked objects."""
 
     descriptors: frozenset[tuple[str, str]]
@@ -129,7 +129,7 @@ class Held:
     objects: int
 
     @classmethod
-    def now(cls) -> Held:
+    def now(cls) -> ResourceUsage:
         for _ in range(3):
             gc.collect()
         return cls(held(), set(threading.enumerate()), sys.getallocatedblocks(), len(gc.get_objects()))
@@ -294,9 +294,9 @@ async def test_after_ten_thousand_claims_descriptors_threads_and_memory_are_as_a
     """With hooks in the caller, where it is fast; some of it with the plugins' threads as well."""
     async with running(folder, inline=inline) as node:
         await node.churn(range(first))
-        before = Held.now()
+        before = ResourceUsage.now()
         await node.churn(range(first, first + claims))
-        after = Held.now()
+        after = ResourceUsage.now()
         assert (node.ledger.allocations(), node.ledger.attachments(), node.reporting.pending) == ([], [], 0)
         assert [path.name for path in node.cdi.iterdir()] == []
     # What earlier tests left behind may end at any time.

@@ -3,7 +3,7 @@
 Until a pod's devices are attached, its containers need a CDI device that does not exist yet, the *guard*.
 
 A *subject* is the pod, claim or template that ``dragoman explain`` was asked about. In its report, ``blocked`` lists
-what stops it, and ``held`` its allocated claims. ``request.unmatched`` names its classes that match no device.
+what stops it, and ``allocated_claims`` what it has. ``request.unmatched`` names its classes that match no device.
 """
 
 import shlex
@@ -63,8 +63,8 @@ def _stopped_agents(report: Report, request: ExplainSubject) -> Iterator[Cause]:
 
 def _needs_agents(report: Report, request: ExplainSubject) -> bool:
     """Return whether the subject has a device of the driver, or finds none of a class that names the driver."""
-    for held in report.held:
-        if any(result.driver == request.driver for result in held.allocation.devices.results or ()):
+    for allocated in report.allocated_claims:
+        if any(result.driver == request.driver for result in allocated.allocation.devices.results or ()):
             return True
 
     classes = request.objects.list(DEVICE_CLASSES) if request.unmatched else ()

@@ -32,7 +32,7 @@ from dragoman_explain._model.phrases import (
     of_reason,
     with_titles,
 )
-from dragoman_explain._model.report import Held, NodeOutcome, Report, State
+from dragoman_explain._model.report import AllocatedClaim, NodeOutcome, Report, State
 from dragoman_explain._waiting import headlines
 from dragoman_explain._waiting.start_failures import NodeFailure
 from dragoman_hookspecs import Cause
@@ -81,7 +81,9 @@ def simplified(report: Report, devices: int) -> Report:
         report,
         text=with_titles(_headline(report, titles), titles),
         notes=notes,
-        held=() if report.running else [held for held in report.held if _is_of_interest(held, titles)],
+        allocated_claims=()
+        if report.running
+        else [allocated for allocated in report.allocated_claims if _is_of_interest(allocated, titles)],
         nodes=[_node(report, node, devices) for node in _unexplained_nodes(report)],
     )
 
@@ -169,9 +171,9 @@ def _is_guard(reason: Reason) -> bool:
     return isinstance(reason, NodeFailure) and any("/guard=" in name for name in reason.missing_cdi_devices)
 
 
-def _is_of_interest(held: Held, titles: Titles) -> bool:
+def _is_of_interest(allocated: AllocatedClaim, titles: Titles) -> bool:
     """Return whether to show an allocated claim. A generated one is shown only if it waits or its pods are evicted."""
-    return ("ResourceClaim", held.claim) not in titles or bool(held.waits or held.causes)
+    return ("ResourceClaim", allocated.claim) not in titles or bool(allocated.waits or allocated.causes)
 
 
 def _unexplained_nodes(report: Report) -> list[NodeOutcome]:

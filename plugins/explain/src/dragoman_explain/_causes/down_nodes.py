@@ -47,9 +47,9 @@ def _awaited_node(report: Report) -> Cause | None:
         return None
 
     where = f"node {node.name}, which is {node.summary}"
-    for held in report.held:
-        if held.allocation.node_selector is not None:
-            return Cause(text=f"claim {held.claim} is allocated on {where}", advice=node.advice, reason=NODE_DOWN)
+    for allocated in report.allocated_claims:
+        if allocated.allocation.node_selector is not None:
+            return Cause(text=f"claim {allocated.claim} is allocated on {where}", advice=node.advice, reason=NODE_DOWN)
     advice = "bring the node back, or make room on another"
     return Cause(text=f"it would fit on {where}", advice=advice, nodes=[node.name], reason=NODE_DOWN)
 

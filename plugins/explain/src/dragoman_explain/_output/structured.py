@@ -12,7 +12,7 @@ from dragoman_allocator.errors import Reason
 from dragoman_allocator.eviction import Cause, Eviction
 from dragoman_explain._answer import Answer
 from dragoman_explain._input.object_names import short
-from dragoman_explain._model.report import Held, NodeOutcome, Rejection, Report
+from dragoman_explain._model.report import AllocatedClaim, NodeOutcome, Rejection, Report
 from dragoman_explain._model.store import Unusable
 from dragoman_explain._output import link_table
 from dragoman_hookspecs import JsonObject
@@ -67,7 +67,7 @@ def _report(report: Report, nodes: msgspec.Raw) -> JsonObject:
         "origins": [{"kind": origin.kind, "name": origin.name, "text": origin.text} for origin in report.origins],
         "facts": [_filled(asdict(fact)) for fact in report.facts],
         "notes": list(map(str, report.notes)),
-        "allocated": [_held(held) for held in report.held],
+        "allocated": [_allocated_claim(allocated) for allocated in report.allocated_claims],
         "evictions": [_eviction(eviction) for eviction in report.evictions],
         "nodes": nodes if report.nodes else None,
         **(link_table.to_json(report.running) if report.running else {}),
@@ -79,13 +79,13 @@ def _reason(reason: Reason) -> JsonObject:
     return _filled({"text": str(reason.text), "claim": reason.claim, "part": reason.part})
 
 
-def _held(held: Held) -> JsonObject:
+def _allocated_claim(allocated: AllocatedClaim) -> JsonObject:
     optional: JsonObject = {
-        "reservedFor": list(held.reserved_for),
-        "waitsFor": list(held.waits),
-        "taints": [_cause(cause) for cause in held.causes],
+        "reservedFor": list(allocated.reserved_for),
+        "waitsFor": list(allocated.waits),
+        "taints": [_cause(cause) for cause in allocated.causes],
     }
-    return {"claim": held.claim, "allocation": to_json(held.allocation)} | _filled(optional)
+    return {"claim": allocated.claim, "allocation": to_json(allocated.allocation)} | _filled(optional)
 
 
 def _eviction(eviction: Eviction) -> JsonObject:

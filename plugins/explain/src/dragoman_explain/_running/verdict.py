@@ -49,7 +49,9 @@ def extend(cluster: ClusterState, report: Report, objects: Nearby, driver: str, 
 
 def _agent_report(cluster: ClusterState, report: Report, objects: ObjectReader, driver: str) -> AgentReport:
     """Return the report of the pod's node, or an empty one if the pod has no device of the driver."""
-    drivers = {result.driver for held in report.held for result in held.allocation.devices.results or ()}
+    drivers = {
+        result.driver for allocated in report.allocated_claims for result in allocated.allocation.devices.results or ()
+    }
     if driver not in drivers:
         return AgentReport()
     if down := cluster.down_node(report.bound_to):

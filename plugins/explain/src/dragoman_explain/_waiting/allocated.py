@@ -11,17 +11,17 @@ from dragoman_allocator.eviction import Eviction, causes, evictions
 from dragoman_allocator.objects import DeviceResult, ResourceClaim
 from dragoman_explain._model.cluster_state import FINISHED, ClusterState
 from dragoman_explain._model.phrases import Phrase, device_mention
-from dragoman_explain._model.report import Held
+from dragoman_explain._model.report import AllocatedClaim
 from dragoman_explain._model.store import Key
 from dragoman_explain._waiting.allocation_text import classes_of, selector_text
 from dragoman_explain._waiting.subjects import Subject
 from dragoman_kit import titles
 
 
-def held(cluster: ClusterState, subject: Subject) -> list[Held]:
+def allocated_claims(cluster: ClusterState, subject: Subject) -> list[AllocatedClaim]:
     """Describe the subject's allocated claims, except the ``planned`` ones that only this command has allocated."""
     return [
-        Held(
+        AllocatedClaim(
             claim=f"{claim.metadata.namespace}/{claim.metadata.name}",
             allocation=claim.status.allocation,
             nodes=selector_text(claim.status.allocation.node_selector),

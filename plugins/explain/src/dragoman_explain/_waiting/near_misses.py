@@ -38,7 +38,7 @@ def describe(
     cause = f"{_no_match(short)}{fit_failure.text()}"
 
     details: list[str] = []
-    held: dict[str, None] = {}  # an ordered set of claim names
+    holding_claims: dict[str, None] = {}  # an ordered set
     for request in short:
         unfit = [device for device in request.devices if device.findings]
         of_class = [device for device in unfit if not device.foreign]
@@ -46,11 +46,11 @@ def describe(
         if near:
             details.append(f"nearest to request {request.request}:")
         details += [f"  {_device(cluster, device)}" for device in near]
-        held |= dict.fromkeys(name for device in near for name in _holders(device))
+        holding_claims |= dict.fromkeys(name for device in near for name in _holders(device))
     if main.conflict is not None and not main.conflict.minimal:
         details.append("the conflict may be smaller: the search for it reached its limit")
 
-    notes = [note for name in held for note in holders.notes(cluster, cluster.claim(name))]
+    notes = [note for name in holding_claims for note in holders.notes(cluster, cluster.claim(name))]
     # Stopping the pods that a monitor is meant to watch is no remedy.
     monitors = _short_admin_requests(wanted, now)
     devices_to_monitor = [device for request in monitors for device in request.devices]
