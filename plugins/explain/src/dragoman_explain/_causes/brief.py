@@ -195,11 +195,11 @@ def _node(report: Report, node: NodeOutcome, devices: int) -> NodeOutcome:
     allocated_claims = (name.partition("/")[2] for name in node.allocations)  # without their namespace
     if node.state is State.FITS and any(name in generated_claims for name in allocated_claims):
         return replace(node, text="it has all the devices")
-    if not node.short or node.reasons is None:
+    if not node.unsatisfied_requests or node.reasons is None:
         return node
 
-    # ``node.short`` are the requests that lack devices. The user's own are those whose class is not generated.
-    own_requests = [request for request in node.short if request.device_class not in generated_classes]
+    # The user's own requests are those whose class is not generated.
+    own_requests = [request for request in node.unsatisfied_requests if request.device_class not in generated_classes]
     # Show the selectors of a request only if they are the reason: if the class has no device here that fails a later
     # check, or if the request's own selector rejects a device.
     rejected = {

@@ -11,9 +11,9 @@ ClusterConfig that has such devices, and never reached the node.
 A node is *explained* if a cause was found for it. A manager's *type* is its name, such as ``macvlan``. A manager may
 *declare* which attributes its devices have, so that this is known even while it publishes none.
 
-In a node's outcome, ``short`` lists the requests that lack devices. Such a request's ``fits`` counts the devices that
-would do, and its ``causes`` counts the others by the check that they fail. ``MANAGER``, ``POOL`` and ``ENTRY`` are the
-attributes that name a device's manager, its device pool, and the entry of the settings from which it comes.
+An unsatisfied request's ``fits`` counts the devices that would do, and its ``causes`` counts the others by the check
+that they fail. ``MANAGER``, ``POOL`` and ``ENTRY`` are the attributes that name a device's manager, its device pool,
+and the entry of the settings from which it comes.
 """
 
 from collections import defaultdict
@@ -121,7 +121,7 @@ def _causes(report: Report, failures: dict[_Failure, dict[str, None]], explained
 
 def _selects_nothing(node: NodeOutcome) -> bool:
     """Return whether the node has a request whose selectors reject every device there."""
-    return any(not request.fits and request.causes.keys() <= SELECTOR_CHECKS for request in node.short)
+    return any(not request.fits and request.causes.keys() <= SELECTOR_CHECKS for request in node.unsatisfied_requests)
 
 
 def _searches(cluster: ClusterState, report: Report, node: NodeOutcome, facts: ClusterFacts) -> Iterator[_Search]:
@@ -131,7 +131,7 @@ def _searches(cluster: ClusterState, report: Report, node: NodeOutcome, facts: C
     """
     generated = {origin.name for origin in report.origins if origin.kind == "DeviceClass"}
     failing = [request for request in node.reasons.requests if request.error] if node.reasons else []
-    for request in failing or node.short:
+    for request in failing or node.unsatisfied_requests:
         if not request.fits and request.device_class not in generated:
             selectors = selectors_of(cluster, report.claims, request)
             selection = Selection((selector.expression for selector in selectors), facts.driver)

@@ -28,7 +28,7 @@ def with_health(report: Report, objects: ObjectReader, driver: str) -> Report:
     report = replace(report, nodes=[_with_disk_advice(node, driver) for node in report.nodes])
     key = f"{driver}/unhealthy"
     tainted = {
-        node.node: [device for short_request in node.short for device in _tainted(short_request, key)]
+        node.node: [device for request in node.unsatisfied_requests for device in _tainted(request, key)]
         for node in report.nodes
     }
     if not any(tainted.values()):
@@ -40,7 +40,7 @@ def with_health(report: Report, objects: ObjectReader, driver: str) -> Report:
     # Nodes with the same class, reason and advice share one cause.
     groups: defaultdict[tuple[str, str, str], list[str]] = defaultdict(list)
     for node in nodes:
-        for request in node.short:
+        for request in node.unsatisfied_requests:
             if _only_unhealthy(request, key):
                 problems = [
                     problem_by_device[device] for device in _tainted(request, key) if device in problem_by_device

@@ -98,8 +98,7 @@ class Misspellings:
                     if not any(value in correct for value in read.expected):
                         causes += self._of_selector(rejection, read, _values_in_class(report, rejection), correct)
 
-        # ``node.short`` are the requests that lack devices.
-        for request in node.short:
+        for request in node.unsatisfied_requests:
             if not request.fits and request.device_class not in generated:
                 causes += self._of_request(request)
         return list(dict.fromkeys(causes))
@@ -201,12 +200,14 @@ def _decisive_rejections(node: NodeOutcome) -> list[Rejection]:
     if errors := [rejection for rejection in node.rejections if rejection.error]:
         return errors
     # A device that fits, or that fails only a check after the selectors, shows that the selectors are right.
-    if any(request.fits or request.causes.keys() - SELECTOR_CHECKS for request in node.short):
+    if any(request.fits or request.causes.keys() - SELECTOR_CHECKS for request in node.unsatisfied_requests):
         return []
     # On a "doubtful" node the user may not read everything, so any of its rejections may be the decisive one.
-    short = {(request.claim, request.request) for request in node.short}
+    unsatisfied = {(request.claim, request.request) for request in node.unsatisfied_requests}
     return [
-        rejection for rejection in node.rejections if node.doubtful or (rejection.claim, rejection.request) in short
+        rejection
+        for rejection in node.rejections
+        if node.doubtful or (rejection.claim, rejection.request) in unsatisfied
     ]
 
 

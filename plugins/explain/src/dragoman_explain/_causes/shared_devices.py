@@ -20,7 +20,7 @@ def with_shared_devices(cluster: ClusterState, report: Report, driver: str) -> R
     candidates = [
         (node.node, request)
         for node in report.nodes
-        for request in node.short
+        for request in node.unsatisfied_requests
         # If a device of the class fails a check, that check is the cause.
         if 0 < request.fits < (request.wanted or 0) and all(each.foreign for each in request.devices if each.findings)
     ]

@@ -79,7 +79,7 @@ class Asked:
             return subjects
 
         used = {template for key in pods_and_claims for template in _claim_templates(key, self.new[key].body)}
-        if unused := [object_names.short(key) for key in subjects if key.kind == _TEMPLATE and key not in used]:
+        if unused := [object_names.short_name(key) for key in subjects if key.kind == _TEMPLATE and key not in used]:
             note(f"{name}: not tried, because no pod in it uses them: {some(unused)}")
         return pods_and_claims
 

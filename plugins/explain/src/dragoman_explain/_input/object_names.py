@@ -79,7 +79,7 @@ def parse(text: str, namespace: str) -> Key:
     return key
 
 
-def short(key: Key) -> str:
+def short_name(key: Key) -> str:
     """Return an object's display name, such as ``claim default/nic``."""
     name = f"{key.namespace}/{key.name}" if key.namespace else key.name
     return f"{_WORDS[key.kind][0]} {name}"

@@ -11,7 +11,7 @@ from dragoman_allocator.decode import encode, to_json
 from dragoman_allocator.errors import Reason
 from dragoman_allocator.eviction import Cause, Eviction
 from dragoman_explain._answer import Answer
-from dragoman_explain._input.object_names import short
+from dragoman_explain._input.object_names import short_name
 from dragoman_explain._model.report import AllocatedClaim, NodeOutcome, Rejection, Report
 from dragoman_explain._model.store import Unusable
 from dragoman_explain._output import link_table
@@ -51,7 +51,7 @@ def _too_deep(answer: Answer, output: str) -> str:
         try:
             _serialize(replace(answer, reports=[report]), output)
         except RecursionError:
-            return f"the parameters of {short(report.key)}"
+            return f"the parameters of {short_name(report.key)}"
     return "parameters"
 
 

@@ -14,7 +14,7 @@ from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.objects import ResourceClaim
 from dragoman_allocator.pool_status.consumers import ConsumerState
 from dragoman_allocator.reasons import Remedy
-from dragoman_explain._input.object_names import short
+from dragoman_explain._input.object_names import short_name
 from dragoman_explain._model.cluster_state import ClusterState
 from dragoman_explain._model.phrases import Phrase, claim_mention
 from dragoman_explain._model.report import Report
@@ -36,7 +36,8 @@ def notes(cluster: ClusterState, claim: ResourceClaim) -> Iterator[str]:
     name = claim_name(claim)
     if name in cluster.planned:
         yield Phrase(
-            claim_mention(name), f" is not allocated yet, but {short(cluster.planned[name].key)} is scheduled first"
+            claim_mention(name),
+            f" is not allocated yet, but {short_name(cluster.planned[name].key)} is scheduled first",
         )
         return
 
@@ -55,7 +56,7 @@ def advice(cluster: ClusterState, remedy: Remedy) -> Remedy:
 
     name = remedy.data["claim"]
     if name in cluster.planned:
-        return replace(remedy, text=f"leave out {short(cluster.planned[name].key)}, which is scheduled first")
+        return replace(remedy, text=f"leave out {short_name(cluster.planned[name].key)}, which is scheduled first")
 
     claim = cluster.claim(name)
     users = [
@@ -103,9 +104,8 @@ def named_in(reports: Iterable[Report]) -> set[Key]:
     """Return the claims that hold the devices which these subjects lack."""
     names: set[str] = set()
     for node in (node for report in reports for node in report.nodes):
-        # ``node.short`` are the requests that lack devices. A finding is a check that a device fails, and may name the
-        # claims that hold the device.
-        for device in (device for request in node.short for device in request.devices):
+        # A finding is a check that a device fails, and may name the claims that hold the device.
+        for device in (device for request in node.unsatisfied_requests for device in request.devices):
             names.update(holder["claim"] for finding in device.findings for holder in finding.data.get("holders", ()))
         remedies = node.reasons.remedies if node.reasons else ()
         names.update(remedy.data["claim"] for remedy in remedies if remedy.kind == "release")

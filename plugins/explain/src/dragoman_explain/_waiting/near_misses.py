@@ -33,13 +33,13 @@ def describe(
     takes precedence, because waiting will not cure it.
     """
     main = idle or now
-    short = _short_requests(main)
+    unsatisfied = _unsatisfied_requests(main)
     fit_failure = FitFailure(reasons=main, assumes_idle=main is not now)
-    cause = f"{_no_match(short)}{fit_failure.text()}"
+    cause = f"{_no_match(unsatisfied)}{fit_failure.text()}"
 
     details: list[str] = []
     holding_claims: dict[str, None] = {}  # an ordered set
-    for request in short:
+    for request in unsatisfied:
         unfit = [device for device in request.devices if device.findings]
         of_class = [device for device in unfit if not device.foreign]
         near = (of_class or unfit)[:devices]
@@ -52,7 +52,7 @@ def describe(
 
     notes = [note for name in holding_claims for note in holders.notes(cluster, cluster.claim(name))]
     # Stopping the pods that a monitor is meant to watch is no remedy.
-    monitors = _short_admin_requests(wanted, now)
+    monitors = _unsatisfied_admin_requests(wanted, now)
     devices_to_monitor = [device for request in monitors for device in request.devices]
     monitored = {name for device in devices_to_monitor for name in _holders(device)}
     remedies = [remedy for remedy in now.remedies if remedy.kind != "release" or remedy.data["claim"] not in monitored]
@@ -64,7 +64,7 @@ def describe(
     for key in sorted(_health_taints(devices_to_monitor)):
         notes.append(f"to monitor an unhealthy device, give the request a toleration for the taint {key}")
 
-    nearest_device = nearest(short[0]) if short else ""
+    nearest_device = nearest(unsatisfied[0]) if unsatisfied else ""
     return NodeOutcome(
         node=now.node,
         state=State.STUCK,
@@ -75,11 +75,11 @@ def describe(
         details=details,
         notes=notes,
         permanent=idle is not None,
-        short=short,
+        unsatisfied_requests=unsatisfied,
     )
 
 
-def _short_admin_requests(wanted: Sequence[ResourceClaim], reasons: NodeReasons) -> list[RequestReasons]:
+def _unsatisfied_admin_requests(wanted: Sequence[ResourceClaim], reasons: NodeReasons) -> list[RequestReasons]:
     """Return the requests with admin access that lack devices."""
     admin_requests = {
         (claim_name(claim), request.name)
@@ -101,17 +101,17 @@ def _health_taints(devices: Sequence[DeviceReasons]) -> set[str]:
     return keys
 
 
-def _short_requests(reasons: NodeReasons) -> list[RequestReasons]:
+def _unsatisfied_requests(reasons: NodeReasons) -> list[RequestReasons]:
     """Return the requests that lack devices. If some are known to conflict, return only those."""
     if reasons.everywhere:
         return []  # an error has aborted the search
 
-    short = [request for request in reasons.requests if request.missing]
+    unsatisfied = [request for request in reasons.requests if request.missing]
     if not reasons.conflict or not reasons.conflict.requests:
-        return short
+        return unsatisfied
     # A conflict names whole requests, so cut off the subrequest in a name such as "nic/fast".
     conflicting = {(request.claim, request.request) for request in reasons.conflict.requests}
-    return [request for request in short if (request.claim, request.request.partition("/")[0]) in conflicting]
+    return [request for request in unsatisfied if (request.claim, request.request.partition("/")[0]) in conflicting]
 
 
 def _no_match(requests: list[RequestReasons]) -> str:
