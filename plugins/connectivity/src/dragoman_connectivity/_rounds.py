@@ -47,8 +47,8 @@ class Rounds:
         A path that fails is measured a second time, because a switch port or a network policy may only have been slow
         to learn of the new pod.
         """
-        doubtful = [path for path in self.paths if not path.works or path.lacks_count or path.lacks_size]
-        again = [path for path in doubtful if self._times_measured[path.key] < 2]
+        failing = [path for path in self.paths if not path.works or path.lacks_count or path.lacks_size]
+        again = [path for path in failing if self._times_measured[path.key] < 2]
         return [*again, *_plan.next_round(self.nodes, self.paths)]
 
     def measure(self, planned: Sequence[Path]) -> None:

@@ -117,9 +117,9 @@ class NodeAllocator:
 
         # Mark the addresses as contested before any request. A request that fails can leave an unverified block, which
         # would hide from the next call that the address is uncovered.
-        doubtful = sorted(uncovered | leased.intersection(self.contested))
-        self.contested = {address: self.contested.get(address, self._clock()) for address in doubtful}
-        for address in doubtful:
+        unconfirmed = sorted(uncovered | leased.intersection(self.contested))
+        self.contested = {address: self.contested.get(address, self._clock()) for address in unconfirmed}
+        for address in unconfirmed:
             if self._hold_alone(address) or self._ask_back(address):
                 del self.contested[address]
         return list(self.contested)

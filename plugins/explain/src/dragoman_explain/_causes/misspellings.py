@@ -202,12 +202,12 @@ def _decisive_rejections(node: NodeOutcome) -> list[Rejection]:
     # A device that fits, or that fails only a check after the selectors, shows that the selectors are right.
     if any(request.fits or request.causes.keys() - SELECTOR_CHECKS for request in node.unsatisfied_requests):
         return []
-    # On a "doubtful" node the user may not read everything, so any of its rejections may be the decisive one.
+    # If the user may not read everything, any of the node's rejections may be the decisive one.
     unsatisfied = {(request.claim, request.request) for request in node.unsatisfied_requests}
     return [
         rejection
         for rejection in node.rejections
-        if node.doubtful or (rejection.claim, rejection.request) in unsatisfied
+        if node.limited_by_rbac or (rejection.claim, rejection.request) in unsatisfied
     ]
 
 

@@ -41,7 +41,9 @@ def qualified(cluster: ClusterState, subject: Subject, node: NodeOutcome) -> Nod
     if node.state is State.FITS or node.fatal or _depends_on_node(cluster, subject, node):
         outcome = f"fits ({node.text})" if node.state is State.FITS else f"does not fit ({node.cause or node.text})"
         text = f"by what you may read it {outcome}; that also depends on {' and on '.join(doubts)}"
-        return NodeOutcome(node=node.node, state=State.UNDECIDED, text=text, rejections=node.rejections, doubtful=True)
+        return NodeOutcome(
+            node=node.node, state=State.UNDECIDED, text=text, rejections=node.rejections, limited_by_rbac=True
+        )
 
     # A remedy is only shown if it is known to help.
     if node.reasons is None:
