@@ -74,10 +74,10 @@ def offer(plugin, folder):
     return Bench.of(plugin, decode(plugin.settings, {key: entries}), folder, 120), class_config(network)
 
 
-def classes(bench, of_definition):
+def classes(bench, definition_parameters):
     """Yield each class with a device that it may get, and the VLANs that its pods may reach there."""
     own, shared = sorted(bench.scan().devices, key=lambda device: device.attributes["entry"])
-    yield of_definition, shared, {DEFINED}
+    yield definition_parameters, shared, {DEFINED}
     for (values, of_values), (rules, of_rules) in itertools.product(VALUES, RULES):
         yield values | rules, own, of_values | of_rules
 
@@ -140,8 +140,8 @@ def test_no_class_or_claim_reaches_a_vlan_that_it_was_not_granted(plugin, tags, 
     breaches = []
     with netns.private_host(), netns.pod() as switch:
         cable(switch.netns.path, has_bridge=plugin.type == "bridge")
-        bench, of_definition = offer(plugin, tmp_path)
-        for (of_class, device, granted), of_claim in itertools.product(classes(bench, of_definition), CLAIMS):
+        bench, definition_parameters = offer(plugin, tmp_path)
+        for (of_class, device, granted), of_claim in itertools.product(classes(bench, definition_parameters), CLAIMS):
             if allocation := accepted(plugin, bench, device, of_class, of_claim):
                 key = repr(allocation)  # many combinations merge to the same parameters
                 if key not in measured:

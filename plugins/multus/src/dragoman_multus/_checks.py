@@ -183,7 +183,7 @@ class _Checker:
         try:
             network = translate.translate(body)
             faults = [*network.warnings, *addressing.address_warnings(network)]
-            faults += self.rules.of_definition(body)
+            faults += self.rules.check_definition(body)
         except InvalidConfig as error:
             # Bad syntax stays an error. The rest become warnings, or are dropped if the definition is left to Multus.
             faults = [fault if isinstance(fault, SyntaxFault) else _unserved(fault) for fault in error.faults]
@@ -244,7 +244,7 @@ class _Checker:
             notes = tuple(note for attachment in attachments for note in attachment.notes)
 
         warnings: list[Fault] = [note for note in notes if isinstance(note, ConfigWarning)]
-        warnings += self.rules.of_pod(namespace, attachments)
+        warnings += self.rules.check_pod(namespace, attachments)
         for index, attachment in enumerate(attachments):
             if self._networks and not resolved[attachment.network]:
                 message = self._why_missing(attachment.network, namespace)

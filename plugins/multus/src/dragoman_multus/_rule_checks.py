@@ -50,7 +50,7 @@ class Rules:
         """Return whether the definitions of this name are meant to stay with Multus."""
         return any(name in settings.left_to_multus for settings in self._with_rules)
 
-    def of_definition(self, body: JsonObject) -> Iterator[Fault]:
+    def check_definition(self, body: JsonObject) -> Iterator[Fault]:
         """Yield why the controller would refuse a definition that can be translated."""
         if not text_at(body, "metadata", "namespace"):
             self._unchecked_definitions.add(text_at(body, "metadata", "name"))
@@ -61,7 +61,7 @@ class Rules:
         if verdicts and all(verdict.refusal and not verdict.foreign for verdict in verdicts):
             yield ConfigWarning("", f"would be refused: {verdicts[0].refusal}")
 
-    def of_pod(self, namespace: str, attachments: Sequence[Attachment]) -> Iterator[Fault]:
+    def check_pod(self, namespace: str, attachments: Sequence[Attachment]) -> Iterator[Fault]:
         """Yield why the pods of a namespace would not get these networks."""
         if any(self.leave_to_multus(attachment.network.name) for attachment in attachments):
             return

@@ -16,7 +16,7 @@ def selectors(*expressions):
 
 def findings(expression, request, parameters=None, fragment_name="multus.apps.blue"):
     blue = network(MACVLAN)
-    fragment, of_definition = generated.objects(blue, DRIVER)
+    fragment, definition_class = generated.objects(blue, DRIVER)
     device = {"name": "link", "attributes": {key: {"string": text} for key, text in blue.link.attributes.items()}}
     config = [{"opaque": {"driver": DRIVER, "parameters": parameters or {}}}]
     requests = [{"name": "net", "exactly": {"deviceClassName": "own", **request}}] if request is not None else []
@@ -26,7 +26,7 @@ def findings(expression, request, parameters=None, fragment_name="multus.apps.bl
             "metadata": {"name": "own"},
             "spec": {"selectors": selectors(expression), "config": config},
         },
-        of_definition,
+        definition_class,
         fragment | {"metadata": {"name": fragment_name}},
         {"kind": "ResourceSlice", "spec": {"driver": DRIVER, "devices": [device]}},
         {"kind": "ResourceClaimTemplate", "spec": {"spec": {"devices": {"requests": requests}}}},

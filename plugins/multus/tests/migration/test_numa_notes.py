@@ -41,9 +41,9 @@ def policy(name, **more):
     ],
 )
 def test_the_definition_and_each_pinned_pod_get_a_note(limits, pinned):
-    of_definition, *of_pod = numa_notes(policy("a"), FAST, pod("fast", container("app", limits)))
-    assert "plugins.numa.resources" in of_definition
-    assert [f"the pod's {pinned} no longer" in each for each in of_pod] == ([True] if pinned else [])
+    definition_note, *pod_notes = numa_notes(policy("a"), FAST, pod("fast", container("app", limits)))
+    assert "plugins.numa.resources" in definition_note
+    assert [f"the pod's {pinned} no longer" in each for each in pod_notes] == ([True] if pinned else [])
 
 
 def test_what_was_never_aligned_gets_no_note():

@@ -72,7 +72,7 @@ def allowed(network: Network) -> list[str]:
     ]
 
 
-def of_definition(network: Network) -> dict[str, str]:
+def definition_sysctls(network: Network) -> dict[str, str]:
     """Return the sysctls that a definition sets, by their names in the tuning plugin."""
     sysctls = dict(network.parameters.get("podSysctls", {}))
     for family, parameter in PARAMETERS.items():
@@ -87,7 +87,7 @@ def is_fixed(network: Network, family: str, leaf: str) -> bool:
     A sysctl counts whatever link it names, except lo and eth0: ``all`` includes this link, and a pod can give this link
     any other name.
     """
-    for name, value in of_definition(network).items():
+    for name, value in definition_sysctls(network).items():
         sysctl = Sysctl(name, value)
         if sysctl.link not in ("lo", "eth0") and sysctl.parts == ["net", family, "conf", sysctl.link, leaf]:
             return True

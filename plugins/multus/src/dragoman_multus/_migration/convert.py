@@ -216,7 +216,7 @@ class _Converter:
         if resource and not self._is_defined(resource):
             advice = "convert its node policy or the device plugin's ConfigMap too"
             findings.notes.append(Fault("", f"nothing here defines the devices of {resource}; {advice}"))
-        findings.notes += vf_notes.of_definition(network, self._options.driver)
+        findings.notes += vf_notes.network_notes(network, self._options.driver)
         findings.notes += numa.definition_notes(network, self._alignment)
         return self._objects(network, own)
 

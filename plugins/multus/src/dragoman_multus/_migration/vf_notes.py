@@ -8,7 +8,7 @@ from dragoman_multus._definition.extended_resources import HOST_SETS_PF_UP
 from dragoman_multus._definition.network import Network
 
 
-def of_definition(network: Network, driver: str) -> Iterator[Fault]:
+def network_notes(network: Network, driver: str) -> Iterator[Fault]:
     """Yield the notes of an SR-IOV definition."""
     if network.link.plugin not in sriov_networks.PLUGINS.values():
         return

@@ -14,7 +14,14 @@ from typing import Final
 from dragoman_hookspecs import InvalidConfig, JsonObject
 from dragoman_kit.sysctl_rules import check_pod_sysctl
 from dragoman_multus._definition.network import Network
-from dragoman_multus._definition.sysctls import FOR_PODS, NO_EXTRA_LINKS, PARAMETERS, Sysctl, is_fixed, of_definition
+from dragoman_multus._definition.sysctls import (
+    FOR_PODS,
+    NO_EXTRA_LINKS,
+    PARAMETERS,
+    Sysctl,
+    definition_sysctls,
+    is_fixed,
+)
 from dragoman_multus._json.go_json import Findings, Unsupported, shown
 
 ANNOTATION: Final = "multus.dragoman.dev/sysctls"
@@ -86,7 +93,7 @@ def parameters(sysctls: Iterable[Sysctl], network: Network, findings: Findings) 
         _net, family, folder, _link, leaf = sysctl.parts
         in_tuning = f"net.{family}.{folder}.IFNAME.{leaf}"
         value = sysctl.value.strip()
-        if of_definition(network).get(in_tuning) == value:
+        if definition_sysctls(network).get(in_tuning) == value:
             continue  # The definition already sets this value.
 
         is_harmless = folder == "conf" and leaf in FOR_PODS.get(family, ())
