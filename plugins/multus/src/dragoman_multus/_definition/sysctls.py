@@ -30,7 +30,7 @@ or answer for other hosts.
 """
 NO_EXTRA_LINKS: Final = ("", "all", "default", "lo", "eth0")
 """The values of ``Sysctl.link`` that do not name an extra link."""
-_KERNELS_TUNNELS: Final = ("tunl0", "sit0", "ip6tnl0", "gre0", "gretap0", "erspan0", "ip6gre0", "ip_vti0", "ip6_vti0")
+_FALLBACK_TUNNELS: Final = ("tunl0", "sit0", "ip6tnl0", "gre0", "gretap0", "erspan0", "ip6gre0", "ip_vti0", "ip6_vti0")
 """Every network namespace has them, once their modules are loaded."""
 
 
@@ -59,7 +59,7 @@ class Sysctl:
     @property
     def is_of_extra_link(self) -> bool:
         """Whether it names a link that a new pod sandbox lacks, such as ``net1``."""
-        return self.link not in (*NO_EXTRA_LINKS, *_KERNELS_TUNNELS)
+        return self.link not in (*NO_EXTRA_LINKS, *_FALLBACK_TUNNELS)
 
 
 def allowed(network: Network) -> list[str]:
