@@ -1,4 +1,4 @@
-"""Replaces each key of a document with each empty value, and finds those that widen it and are not refused."""
+"""Replaces each key of a document with each empty value, and finds those that grant tenants more."""
 
 import copy
 import json
@@ -34,7 +34,7 @@ def is_refused(document, file, *options):
     return CliRunner().invoke(main, ["config", "check", *options, str(file)], catch_exceptions=False).exit_code != 0
 
 
-def wider(keys, document_of, grants, file):
+def escalations(keys, document_of, grants, file):
     """Return each replacement in ``keys`` that grants more, as ``path=value``. No warning excuses one.
 
     ``document_of(keys)`` returns what the administrator writes, and ``grants(keys)`` the set of what tenants get.

@@ -32,7 +32,7 @@ from dragoman_policy._plugin import source_check
 from dragoman_policy._policy import Direction, read_policy
 from dragoman_testkit import objects
 from dragoman_testkit.objects import DRIVER
-from tests.support.empty_values import is_refused, wider
+from tests.support.empty_values import escalations, is_refused
 
 pytestmark = pytest.mark.variation
 
@@ -111,7 +111,7 @@ def test_classes_and_their_source_check(rng, locks_all, tmp_path):
     def document(of_class):
         return objects.device_class("vf", objects.manager_is("sr-iov"), of_class)
 
-    assert wider(keys, document, grants, tmp_path / "class.yaml") == {
+    assert escalations(keys, document, grants, tmp_path / "class.yaml") == {
         # tenants.md: the rule {} allows any value.
         *each("{}", "allowed.mtu", "allowed.txQueueLength", "allowed.addresses", "allowed.promiscuous"),
         # An object without keys is like an absent one.
@@ -170,7 +170,7 @@ def test_multus_rules_and_their_source_check(rng, tmp_path):
         return granted
 
     keys = {"rules": {"red": rule, "default": {"parents": ["eth2"]}}}
-    assert wider(keys, document, grants, tmp_path / "settings.yaml") == {
+    assert escalations(keys, document, grants, tmp_path / "settings.yaml") == {
         # multus.md: null removes a rule, and without one the namespace default has its built-in rule.
         *each("null {}", "rules"),
         "rules.default=null",
@@ -209,7 +209,7 @@ def test_device_pools(rng, kind, tmp_path):
     keys = {"filter": {"deviceManagers": ["macvlan"], **{key: [value] for key, value in fields.items()}}}
     file = tmp_path / ("settings.yaml" if kind == "settings" else "fragment.yaml")
     # settings.md: an empty filter matches all devices.
-    assert wider(keys, document, grants, file) == {"filter={}"}
+    assert escalations(keys, document, grants, file) == {"filter={}"}
 
 
 def test_selectors_of_nics(rng, tmp_path):
@@ -232,7 +232,7 @@ def test_selectors_of_nics(rng, tmp_path):
         return set()
 
     keys = {"selectors": [{"ifNames": [name], "macs": [mac], "drivers": ["ice"]}]}
-    assert wider(keys, document, grants, tmp_path / "settings.yaml") == set()
+    assert escalations(keys, document, grants, tmp_path / "settings.yaml") == set()
 
 
 def test_address_pools(rng, tmp_path):
@@ -253,7 +253,7 @@ def test_address_pools(rng, tmp_path):
                     granted |= {namespace, *(n for n in pool.subnets[0].network if pool.assigns(n))}
         return granted
 
-    assert wider(keys, document, grants, tmp_path / "pool.yaml") == set()
+    assert escalations(keys, document, grants, tmp_path / "pool.yaml") == set()
 
 
 def allows(rule, labels, address, port):
@@ -322,4 +322,4 @@ def test_policies(rng, tmp_path):
     documented |= each('null "" [] {}', "annotations")
     # The empty string is a label's value like any other, so this selects other pods.
     documented.add('spec.podSelector.matchLabels.app=""')
-    assert wider(keys, document, grants, tmp_path / "policy.yaml") == documented
+    assert escalations(keys, document, grants, tmp_path / "policy.yaml") == documented

@@ -11,7 +11,7 @@ import yaml
 
 from tests.cluster.harness.programs import helm
 from tests.cluster.harness.tools import Failed
-from tests.support.empty_values import is_refused, wider
+from tests.support.empty_values import escalations, is_refused
 
 POLICIES = ("parameters", "known-keys", "driver-name", "pools-in-use", "vf-count")
 
@@ -72,7 +72,7 @@ def test_the_values_that_restrict_tenants(seed, tmp_path):
             return set()
         return set(granted_by(helm.objects(rendered), pool))
 
-    assert wider(keys, document, grants, file) == {
+    assert escalations(keys, document, grants, file) == {
         # values.yaml: a section without keys has the defaults that are listed there.
         "admission={}",
         "multus={}",
