@@ -12,16 +12,16 @@ from .sandboxworld import run
 
 
 @dataclass(frozen=True)
-class Colour:
-    colour: str = "red"
+class Parameters:
+    policy: str = "drop"
 
 
-class Painter:
-    """``errors`` are raised by hook name. ``painted`` has the colour of each link's id."""
+class FakeLinkPlugin:
+    """``errors`` are raised by hook name. ``applied`` has the policy in force on each link, by its id."""
 
     def __init__(self, name, world):
         self.name, self.world = name, world
-        self.errors, self.painted, self.seen, self.sweeps = {}, {}, {}, []
+        self.errors, self.applied, self.seen, self.sweeps = {}, {}, {}, []
         self.describe = lambda _: DeviceDescription()
 
     def _note(self, hook, request):
@@ -33,12 +33,12 @@ class Painter:
 
     @hookimpl
     def check_link(self, request):
-        return InvalidConfig.at("colour", "is not in stock") if colour(request) == "mauve" else None
+        return InvalidConfig.at("policy", "is unknown") if policy(request) == "misspelt" else None
 
     @hookimpl
     def plan_link(self, request):
         self._note("plan_link", request)
-        return {"was": "grey"}
+        return {"previous": "none"}
 
     @hookimpl
     def before_attach(self, request):
@@ -47,7 +47,7 @@ class Painter:
     @hookimpl
     def after_attach(self, request):
         self._note("after_attach", request)
-        self.painted[request.link.id] = colour(request.link)
+        self.applied[request.link.id] = policy(request.link)
 
     @hookimpl
     def describe_claim(self, request):
@@ -56,7 +56,7 @@ class Painter:
     @hookimpl
     def before_detach(self, request):
         self._note("before_detach", request)
-        self.painted.pop(request.link.id, None)
+        self.applied.pop(request.link.id, None)
 
     @hookimpl
     def after_detach(self, request):
@@ -64,30 +64,30 @@ class Painter:
 
     @hookimpl
     def verify_links(self, request):
-        return ["" if each.id in self.painted else "the paint is gone" for each in request.links]
+        return ["" if each.id in self.applied else "the rules are gone" for each in request.links]
 
     @hookimpl
     def sweep_links(self, request):
         self.sweeps.append([each.pod.name for each in request.links])
 
 
-def colour(subject):
-    return subject.parameters.colour if subject.parameters else "clear"
+def policy(subject):
+    return subject.parameters.policy if subject.parameters else "default"
 
 
 class World:
     def __init__(self, node):
-        self.node, self.calls, self.painters, self._tasks = node, [], {}, []
+        self.node, self.calls, self.plugins, self._tasks = node, [], {}, []
 
     async def start(self, settings=None, lost=False, listed=True, **plugins):
         """Start an agent that has a plugin for each keyword, whose value holds arguments of its descriptor."""
         self.stop()
         descriptors = []
         for name, options in plugins.items():
-            painter = self.painters.setdefault(name, Painter(name, self))
-            create = lambda *_, painter=painter: painter  # noqa: E731 - binds the loop's variable
+            plugin = self.plugins.setdefault(name, FakeLinkPlugin(name, self))
+            create = lambda *_, plugin=plugin: plugin  # noqa: E731 - binds the loop's variable
             descriptors.append(
-                (name, LinkPlugin(type=name, settings_key=name, create=create, parameters=Colour, **options))
+                (name, LinkPlugin(type=name, settings_key=name, create=create, parameters=Parameters, **options))
             )
         folder = self.node.folder
         context = Context(node_name="n", driver_name="d", state_dir=folder, cdi_dir=folder)

@@ -306,13 +306,13 @@ async def test_core_deletes_the_link_of_a_manager_that_was_uninstalled(bond):
 
 async def test_link_plugins_act_on_it_once_although_it_waits(bond):
     world = World(bond.node)
-    await world.start(paint={})
+    await world.start(firewall={})
     bond.hooks.fail("attach_device", AttachPending("no carrier"), device="dummy0", times=2)
-    config = opaque({"linkPlugins": {"paint": {}}}, "net")
+    config = opaque({"linkPlugins": {"firewall": {}}}, "net")
     claim = await prepared(world.node, "a", "bond0", "dummy0", "dummy1", config=(config,))
     await run(world.node, world.node.sandbox(claim))
     await world.node.clock.advance(3)
     world.stop()
     assert [hook for hook, *_ in world.calls] == ["plan_link", "before_attach", "after_attach"]
-    link = world.painters["paint"].seen["after_attach"].link
+    link = world.plugins["firewall"].seen["after_attach"].link
     assert (link.interface, link.host_name) == ("bond0", None)
