@@ -25,7 +25,7 @@ _NAVIGATION = {
     "Migrate": ("docs/migrate/migrating-from-multus.md", "docs/migrate/*.md"),
     "Operate": ("docs/operate/*.md",),
     "Reference": ("docs/reference/*.md", "CHANGELOG.md", "SECURITY.md"),
-    "Plugins": ("plugins/*/README.md",),
+    "Plugins": ("plugins/README.md", "plugins/*/README.md"),
     "Extend": ("docs/extend/writing-a-manager.md", "docs/extend/writ*.md", "docs/extend/*.md"),
     "Plugin API": ("docs/extend/hooks/*.md", "hookspecs/README.md", "core/*/README.md"),
     "Development": ("CONTRIBUTING.md", "docs/development/*.md", "tests/README.md"),

@@ -24,7 +24,9 @@ PAGES = (
     "docs/extend/hooks/*.md",
     "hookspecs/*.md",
     "tests/README.md",
+    "core/README.md",
     "core/*/*.md",
+    "plugins/README.md",
     "plugins/*/*.md",
 )
 TEXT = {
@@ -179,7 +181,7 @@ def test_python_on_a_page_compiles(page):
 def test_the_pages_name_exactly_the_environments_of_tox():
     named = {name for page in TEXT for name in re.findall(r"tox run -e ([a-z-]+)", TEXT[page])}
     sections = re.findall(r"^\[testenv:([a-z-]+)\]$", (WORKSPACE / "tox.ini").read_text(), re.MULTILINE)
-    isolated = {f"isolated-{folder.name}" for folder in (WORKSPACE / "plugins").iterdir()}
+    isolated = {f"isolated-{folder.name}" for folder in WORKSPACE.glob("plugins/*/")}
 
     assert named - isolated == {"py", *sections}
 

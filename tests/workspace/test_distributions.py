@@ -69,6 +69,13 @@ def test_a_plugin_that_every_pod_needs_is_declared_so_that_a_failed_import_holds
     assert set(for_all_claims.values()) <= {target}
 
 
+def test_the_readme_of_the_plugins_lists_each_folder_once():
+    page = (WORKSPACE / "plugins" / "README.md").read_text("utf-8")
+    listed = re.findall(r"^- \[`([\w-]+)`\]\(\1/README\.md\): ", page, re.MULTILINE)
+
+    assert sorted(listed) == sorted(distributions.plugins())
+
+
 def test_each_command_has_one_owner_because_pip_would_delete_a_shared_one_with_either():
     folders = [".", *(member.folder for member in distributions.members())]
     commands = [command for folder in folders for command in project(folder).get("scripts", ())]
