@@ -147,7 +147,7 @@ class Node(Harness):
         await self.resources.aclose()
         for plural in (
             *("resourceclaims", "resourceclaimtemplates", "nodeconfigs", "configfragments"),
-            *("ipamclaims", "addressreservations", "addresspools", "ippools"),
+            *("ipamclaims", "addressreservations", "addresspools", "ippools", "multi-networkpolicies"),
         ):
             self.delete_all(plural)
         self.configure(**dict.fromkeys(self.settings()) | self._initial)

@@ -92,10 +92,16 @@ async def break_running_pods(node, networks):
 
 def refuse_new_pods(networks):
     """Create pods that cannot start. Return what is reported."""
-    add_nics(*(f"{name}0" for name in (*REFUSED, "full", "left", "right")))
+    add_nics(*(f"{name}0" for name in REFUSED))
     for name, (of_network, of_pod, _) in REFUSED.items():
         networks.add(name, **of_network)
         networks.pod(name, **of_pod)
+    return [words for *_, words in REFUSED.values()]
+
+
+def create_conflicts(networks):
+    """Create pods that want an address or a name which is taken. Return what is reported."""
+    add_nics("full0", "left0", "right0")
     networks.add("full", ranges=["10.91.0.5-10.91.0.5/24"])
     networks.pod("full")
     networks.pod("surplus", "full")
@@ -105,7 +111,7 @@ def refuse_new_pods(networks):
     networks.neighbour("taken")
     networks.add("taken", ranges=["192.0.2.1-192.0.2.1/24"])
     networks.pod("taken")
-    return [*(words for *_, words in REFUSED.values()), "is exhausted", "choose another podIfName", "already used"]
+    return ["is exhausted", "choose another podIfName", "already used"]
 
 
 def refuse_claims(node, networks):
@@ -180,10 +186,13 @@ async def check_output(node, said, *pods):
 async def test_faults_of_links_and_pods_show_no_generated_name():
     async with running_node() as node:
         networks = Networks(node)
-        expected = {*await break_running_pods(node, networks), *refuse_new_pods(networks)}
-        expected.update(refuse_claims(node, networks))
+        # In steps: a claim that waits too long behind others fails for that reason, and the sandbox does not retry it.
+        said = await reports(node, await break_running_pods(node, networks))
+        said |= await reports(node, refuse_new_pods(networks))
+        said |= await reports(node, create_conflicts(networks))
+        expected = refuse_claims(node, networks)
         withhold_devices(networks)
-        said = await reports(node, expected)
+        said |= await reports(node, expected)
 
         for name in ("cut", "small", "single"):
             networks.pod(f"{name}-2", name)
