@@ -169,3 +169,9 @@ async def test_a_pod_is_not_ready_while_its_link_is_dead(server):
     await server.until(lambda: resolved(server) == ["192.0.2.2", "192.0.2.3"])
     node_report(server, "node-1")
     await server.until(lambda: len(resolved(server)) == 3)
+
+    # After a second outage, the device stays tainted for minutes although its link works.
+    node_report(server, "node-1", "NoCarrier")
+    await server.until(lambda: len(resolved(server)) == 2)
+    node_report(server, "node-1", "NotYetStable")
+    await server.until(lambda: len(resolved(server)) == 3)
