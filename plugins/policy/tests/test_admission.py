@@ -56,10 +56,10 @@ def started(folder, cluster):
         plugin.stop()
 
 
-def request(entry=NETWORK_ENTRY, **fields):
+def request(entry=NETWORK_ENTRY, device_class="lan", **fields):
     claim = {"claim_uid": "uid", "claim_namespace": "shop", "claim_name": "db", "request": "net", "pool": "node-1"}
     device = Device(name="mv0", identity="mv0", attributes={"entry": entry})
-    allocation = Allocation(**claim, device=device, device_class="lan")
+    allocation = Allocation(**claim, device=device, device_class=device_class)
     prepared = Prepared(target=Link(name="mv0", identity="mv0"))
     return AdmitDevice(record=Record(allocation=allocation, prepared=prepared), manager="macvlan", **fields)
 
@@ -78,7 +78,13 @@ def test_a_new_claim_waits_until_a_network_of_its_policy_is_known_to_exist(tmp_p
 
 
 @pytest.mark.parametrize(
-    ("classes", "admission"), [("lna", request(was_prepared=True)), ("lna", request("by-hand")), ("lan", request())]
+    ("classes", "admission"),
+    [
+        ("lna", request(was_prepared=True)),
+        ("lna", request("by-hand")),
+        ("lna", request("network-a-0123456789", "multus.shop.lan")),  # a VF of the extended resource network_a
+        ("lan", request()),
+    ],
 )
 def test_other_claims_pass_without_a_request(tmp_path, classes, admission):
     cluster = OnePolicy(class_policy(classes))

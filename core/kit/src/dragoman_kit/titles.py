@@ -12,7 +12,7 @@ from typing import Final
 
 from dragoman_hookspecs import Allocation, Device
 from dragoman_kit import entries
-from dragoman_kit.networks import NETWORK_ENTRY
+from dragoman_kit.networks import NETWORK_ENTRY, is_of_network
 
 __all__ = [
     "OF_LIMIT",
@@ -38,7 +38,7 @@ def is_generated(device_name: str) -> bool:
 
 def network(entry: object, device_class: str) -> str:
     """Return the Network of an allocated device with this attribute ``entry``, or ""."""
-    return device_class if NETWORK_ENTRY.fullmatch(str(entry)) else ""
+    return device_class if is_of_network(entry, device_class) else ""
 
 
 def network_of(allocated: Device, device_class: str) -> str:
@@ -81,8 +81,8 @@ def parent(attribute: Callable[[str], str]) -> str:
 
     ``attribute`` returns an attribute of the device, or "".
     """
-    is_of_network = NETWORK_ENTRY.fullmatch(attribute(entries.ATTRIBUTE))
-    return attribute("parentIfName") or attribute("pfName") or (attribute("ifName") if is_of_network else "")
+    has_network_entry = NETWORK_ENTRY.fullmatch(attribute(entries.ATTRIBUTE))
+    return attribute("parentIfName") or attribute("pfName") or (attribute("ifName") if has_network_entry else "")
 
 
 def request(name: str, device_class: str) -> str:
