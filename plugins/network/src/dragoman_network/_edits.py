@@ -114,13 +114,22 @@ class Edits:
 
     def _wanted(self, body: JsonObject, network: Translation, stored: Stored) -> Objects:
         rivals = self._watches.rivals(network.assignment)
-        # A rival that has come by itself changes no rank. One that this edit brings is listed once the edit is staged.
-        new_rivals = rivals - stored.rivals
-        if new_rivals:
-            new_rivals -= self._watches.rivals(self._watches.assignment(network.name))
-        asks_again = bool(new_rivals and stored.device_class)
+        # A rival that an edit brings is listed once the edit is staged.
+        asks_again = self._brings_rival(network, stored, rivals - stored.rivals)
         ranks = [_precedence.rank(body, link, stored, has_new_rival=asks_again) for link in network.links]
         return _annotated(body, network, stored, ranks, rivals)
+
+    def _brings_rival(self, network: Translation, stored: Stored, unlisted: set[str]) -> bool:
+        """Return whether an edit of the addresses or the VLAN has made one of these Networks a rival.
+
+        Others have come by themselves, or were unknown because a pool of 0.1.8 does not name its link.
+        """
+        if not (unlisted and stored.device_class):
+            return False
+        has_same_vlan = network.parameters.get("vlan") == stored.parameters.get("vlan")
+        if has_same_vlan and network.footprint == self._watches.footprint(network.name):
+            return False
+        return bool(unlisted - self._watches.rivals(self._watches.assignment(network.name)))
 
     def _with_uncached_pool(self, network: Translation, stored: Stored) -> Stored:
         """Add a pool whose label has only just returned. It would be overwritten as a first one, ahead of its class."""

@@ -65,6 +65,31 @@ async def test_the_edit_that_takes_the_addresses_of_a_rival_ranks_behind_it(worl
         await world.until(lambda: rivals(world) == [("blue", ""), ("lan", "")])
 
 
+@pytest.mark.parametrize("vlan", [{}, {"vlan": 7}])
+async def test_rivals_keep_their_ranks_in_the_upgrade_from_pools_that_name_no_link(world, vlan):
+    ranks = {"lan": "2020-01-01T00:00:00Z lan", "blue": "2021-01-01T00:00:00Z blue"}
+    for name, spec in (("lan", LAN | vlan), ("blue", BLUE | vlan)):
+        world.define(spec, name)
+        network = translate({"metadata": {"name": name}, "spec": spec}, DRIVER, may_share=False)
+        world.api.create(generated.annotated(network.pool, generated.LINK_ANNOTATION, ""))
+        world.api.create(generated.annotated(network.links[0].fragment, generated.PRECEDENCE_ANNOTATION, ranks[name]))
+        world.api.create(network.device_class)
+
+    async with world.controller():
+        await world.until(lambda: sorted(rivals(world)) == [("blue", "lan"), ("lan", "blue")])
+    fragments = world.api.list("configfragments")
+    assert {generated.annotation(body, generated.PRECEDENCE_ANNOTATION) for body in fragments} == set(ranks.values())
+
+
+async def test_an_edit_that_moves_vfs_to_the_vlan_of_a_rival_ranks_behind_it(world):
+    vfs = {"type": "sriov", "vlan": 7}
+    async with world.controller():
+        await world.settle(LAN | vfs | {"vlan": 8})
+        await world.settle(BLUE | vfs, "blue")
+        await world.settle(LAN | vfs)
+        await world.until(lambda: rivals(world) == [("blue", "lan"), ("lan", "blue")])
+
+
 def on(rack):
     return {"nodeSelector": {"matchLabels": {"rack": rack}}}
 
