@@ -27,6 +27,7 @@ from dragoman_kit.wording import some
 from dragoman_network import _precedence, _versions
 from dragoman_network._access import loses_namespace
 from dragoman_network._ranges import Ranges, Wishes
+from dragoman_network._rivals import NODES_ANNOTATION
 from dragoman_network._stored import UID_ANNOTATION, Objects, Stored, by_key, driver_of
 from dragoman_network._translations import Translations
 from dragoman_network._watches import Watches
@@ -250,4 +251,5 @@ def _annotated(
     device_class["metadata"]["annotations"].setdefault(ONE_LINK_ANNOTATION, "")
     if pool:
         pool["metadata"]["annotations"].setdefault(ENTRY_NODES_ANNOTATION, "")
+        pool["metadata"]["annotations"].setdefault(NODES_ANNOTATION, "")
     return by_key(pool, *fragments, device_class)

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from dragoman_hookspecs import InvalidConfig, JsonObject
 from dragoman_kit.controllers import Index
-from dragoman_kit.generated import RETIRED_ANNOTATION, annotation, link_of
+from dragoman_kit.generated import RETIRED_ANNOTATION, annotation
 from dragoman_kit.json_access import objects_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.pools import overlap
@@ -45,7 +45,7 @@ class PoolInUse(NamedTuple):
         footprint = valid.footprint(body["metadata"]["name"], of_network=bool(of_network), retired=retired == "true")
         is_judged = (body.get("status") or {}).get("observedGeneration") == body["metadata"].get("generation")
         reasons = [condition.get("reason") for condition in objects_at(body, "status", "conditions")]
-        assignment = Assignment.of(footprint, link_of(body))
+        assignment = Assignment.of(footprint, body)
         return cls(footprint, is_refused=is_judged and "Overlap" in reasons, assignment=assignment)
 
 

@@ -2,15 +2,39 @@
 
 Networks may have the same ranges if they differ in ``addressPool.network``, which claims that their wires are separate.
 Only a node can see that they are not. So each fragment lists its Network's rivals, and a node that has two of them on
-one parent refuses the one that asked last.
+one parent refuses the one that asked last. Networks whose selectors have no node in common are no rivals: hundreds of
+sites may have the same range, and each would list all others.
 """
 
+import json
 from collections.abc import Iterable
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
+from dragoman_hookspecs import InvalidConfig, JsonObject
+from dragoman_kit import generated, schema
+from dragoman_kit.labels import LabelSelector
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
 from dragoman_kit.pools.overlap import Footprint
+from dragoman_network._node_sets import NodeSet
+
+NODES_ANNOTATION: Final = "network.dragoman.dev/node-selector"
+"""On a pool: its Network's ``nodeSelector`` as JSON. Without it, the Network may be on any node."""
+_MAX_SELECTOR_BYTES: Final = 16 * 1024
+"""A longer selector is left out, because Kubernetes limits the size of annotations."""
+
+
+def with_nodes(pool: JsonObject, selector: LabelSelector | None) -> JsonObject:
+    """Return a copy of a pool that names its Network's nodes."""
+    text = json.dumps(schema.encode(selector), separators=(",", ":"), sort_keys=True) if selector else ""
+    return generated.annotated(pool, NODES_ANNOTATION, text if len(text) <= _MAX_SELECTOR_BYTES else "")
+
+
+def _selector_of(pool: JsonObject) -> LabelSelector | None:
+    try:
+        return schema.decode(LabelSelector, json.loads(generated.annotation(pool, NODES_ANNOTATION)))
+    except ValueError, InvalidConfig:
+        return None
 
 
 class Assignment(NamedTuple):
@@ -22,19 +46,22 @@ class Assignment(NamedTuple):
     vlan: int
     network: str
     """Its ``addressPool.network``."""
+    nodes: NodeSet
 
     @classmethod
-    def of(cls, footprint: Footprint | None, link: tuple[str, int] | None) -> Assignment | None:
+    def of(cls, footprint: Footprint | None, pool: JsonObject) -> Assignment | None:
         """Return that of a Network's pool. None for any other pool, and for one without addresses."""
-        if not (footprint and footprint.of_network and footprint.ranges and link):
+        if not (footprint and footprint.of_network and footprint.ranges and (link := generated.link_of(pool))):
             return None
-        return cls(footprint, *link, ipset.network_name(footprint.ranges[0].span.start))
+        return cls(footprint, *link, ipset.network_name(footprint.ranges[0].span.start), NodeSet.of(_selector_of(pool)))
 
     def common_address(self, other: Assignment) -> str:
         """Return the first address that both could assign on one wire, or ""."""
         is_elsewhere = self.vlan != other.vlan or (self.parent and other.parent and self.parent != other.parent)
         # Pools of one network share their blocks, and so never assign an address twice.
         if self.network == other.network or is_elsewhere or (self.footprint.shared and other.footprint.shared):
+            return ""
+        if self.nodes.excludes(other.nodes):
             return ""
         common = self._addresses() & other._addresses()
         return str(ipset.ip(common.nth(0))) if common else ""

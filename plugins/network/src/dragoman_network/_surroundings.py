@@ -8,9 +8,9 @@ from typing import NamedTuple
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, RegisterChecks
 from dragoman_kit.commands import kinds
 from dragoman_kit.json_access import text_at
-from dragoman_kit.labels import LabelRequirement, LabelSelector
 from dragoman_network import _default_routes, _services
 from dragoman_network._links import Link
+from dragoman_network._node_sets import NodeSet
 from dragoman_network._rivals import Assignment
 from dragoman_network.translate import Translation, translate
 
@@ -73,7 +73,7 @@ def _rivalry(earlier: _Given, later: _Given) -> Iterator[Fault]:
 
 def _may_meet(one: Link, other: Link) -> bool:
     is_elsewhere = one.spec.parent and other.spec.parent and one.wire != other.wire
-    return not (is_elsewhere or _exclude_each_other(*filter(None, (one.spec.node_selector, other.spec.node_selector))))
+    return not (is_elsewhere or NodeSet.of(one.spec.node_selector).excludes(NodeSet.of(other.spec.node_selector)))
 
 
 def _do_meet(one: Link, other: Link) -> bool:
@@ -81,21 +81,3 @@ def _do_meet(one: Link, other: Link) -> bool:
     first, second = one.spec, other.spec
     has_same_link = bool(first.parent and second.parent) or first.selectors == second.selectors != ()
     return has_same_link and (first.node_selector in (None, second.node_selector) or second.node_selector is None)
-
-
-def _exclude_each_other(*selectors: LabelSelector) -> bool:
-    """Return whether no node can match all selectors, because no value of some label meets all of their conditions."""
-    by_label = defaultdict(list)
-    for selector in selectors:
-        equal = (
-            LabelRequirement(key=key, operator="In", values=(text,)) for key, text in selector.match_labels.items()
-        )
-        for condition in (*equal, *selector.match_expressions):
-            by_label[condition.key].append(condition)
-
-    for label, conditions in by_label.items():
-        mentioned = (value for condition in conditions for value in condition.values)
-        samples = [{}, *({label: value} for value in ("?", *mentioned))]  # "?" stands for any other value
-        if not any(all(condition.matches(labels) for condition in conditions) for labels in samples):
-            return True
-    return False

@@ -19,7 +19,7 @@ from dragoman_kit.pools.overlap import Footprint
 from dragoman_kit.pools.spec import PoolSpec, read_spec
 from dragoman_kit.pools.versions import ENTRY_NODES_ANNOTATION
 from dragoman_network import _addresses, _default_routes, _entries, _entry_conflicts, _links, _paths
-from dragoman_network._rivals import Assignment
+from dragoman_network._rivals import Assignment, with_nodes
 from dragoman_network.spec import MAX_POOL_ROUTES, NetworkSpec
 
 DRIVER_LABEL: Final = "network.dragoman.dev/driver"
@@ -57,7 +57,7 @@ class Translation:
     @property
     def assignment(self) -> Assignment | None:
         """Its addresses and their wire."""
-        return Assignment.of(self.footprint, generated.link_of(self.pool)) if self.pool else None
+        return Assignment.of(self.footprint, self.pool) if self.pool else None
 
     @property
     def objects(self) -> list[JsonObject]:
@@ -125,6 +125,7 @@ def _pool(name: str, spec: NetworkSpec, links: Sequence[_links.Link]) -> JsonObj
     parents, vlans = (set(column) for column in zip(*(link.wire for link in links), strict=True))
     wire = (min(parents) if len(parents) == 1 else "", min(vlans) if len(vlans) == 1 else 0)
     pool = generated.with_link(generated.address_pool(name, _addresses.pool_spec(spec)), *wire)
+    pool = with_nodes(pool, spec.node_selector)
     if not spec.groups_have_ranges:
         return pool
     nodes = {link.entry: link.nodes and schema.encode(link.nodes) for link in links}

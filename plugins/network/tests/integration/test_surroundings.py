@@ -94,6 +94,16 @@ def on(rack):
     return {"nodeSelector": {"matchLabels": {"rack": rack}}}
 
 
+async def test_networks_on_separate_nodes_are_rivals_only_once_an_edit_joins_their_nodes(world):
+    async with world.controller():
+        await world.settle(LAN | on("a"))
+        await world.settle(BLUE | on("b"), "blue")
+        assert rivals(world) == [("lan", ""), ("blue", "")]
+
+        await world.settle(LAN)
+        await world.until(lambda: rivals(world) == [("blue", "lan"), ("lan", "blue")])
+
+
 def check(*specs, more=()):
     head = {"apiVersion": generated.API_VERSION, "kind": "Network"}
     bodies = [head | {"metadata": {"name": f"n{index}"}, "spec": spec} for index, spec in enumerate(specs)]
