@@ -212,11 +212,27 @@ class Edits:
             raise Waiting("waiting for other Networks to give up its ranges", _GROUP_POLL_SECONDS)
         with contextlib.ExitStack() as undo:
             undo.callback(self._ranges.hold, held)
-            for manifest, old in writes:
-                new = self._objects.write_one(manifest, old)
+            for index, (manifest, old) in enumerate(writes):
+                try:
+                    new = self._objects.write_one(manifest, old)
+                except DragomanError as error:
+                    # A new class beside a restored pool would give pods the new link with the old addresses.
+                    if index and self._may_be_stored(manifest, error):
+                        undo.pop_all()
+                    raise
                 if old:
                     undo.callback(self._restore, old, new)
             undo.pop_all()
+
+    def _may_be_stored(self, manifest: JsonObject, error: DragomanError) -> bool:
+        """Return whether a write that has failed may have lost only its answer."""
+        if isinstance(error, ApiRefused):
+            return False
+        try:
+            found = self._watches.find(manifest["kind"], manifest["metadata"]["name"])
+        except DragomanError:
+            return True
+        return object_at(found, "spec") == object_at(manifest, "spec")
 
     def _restore(self, old: JsonObject, new: JsonObject) -> None:
         # Read again, since the address controller may have written a status meanwhile.

@@ -1,6 +1,6 @@
 """Translates each version of a Network once, and checks it by the rules of its manager, which need no node."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from typing import NamedTuple
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, RunController
@@ -64,10 +64,19 @@ class Translations:
         spec = network.spec
         in_settings = (fault for link in network.links for fault in self._request.check_settings(link.fragment))
         faults = _paths.in_network(spec, "ConfigFragment", in_settings)
-        for fault in self._request.check_class(spec.type, network.parameters):
+        for fault in self._class_faults(network):
             is_left_to_claims = fault.message == schema.MISSING_KEY and any(
                 f"{fault.path}.".startswith(f"{key}.") for key in spec.allowed
             )
             if not is_left_to_claims:
                 faults.append(Fault(_paths.parameter_path(spec, fault.path), fault.message))
         return InvalidConfig(faults) if faults else network
+
+    def _class_faults(self, network: Translation) -> Sequence[Fault]:
+        """Return the errors in the class's parameters, without those that only lack a VLAN which claims may choose."""
+        spec, parameters = network.spec, network.parameters
+        faults = self._request.check_class(spec.type, parameters)
+        if faults and "vlan" in spec.allowed and "vlan" not in parameters:
+            with_vlan = self._request.check_class(spec.type, parameters | {"vlan": 1})
+            return [fault for fault in faults if fault in with_vlan]
+        return faults

@@ -5,8 +5,9 @@ from dataclasses import dataclass, replace
 import pytest
 
 import dragoman_macvlan
+from dragoman.kube.client.errors import ServerUnavailable
 from dragoman.kube.cluster import KubeCluster
-from dragoman_hookspecs import ApiRefused
+from dragoman_hookspecs import ApiRefused, Fault
 from dragoman_kit import generated
 from dragoman_kit.link_names import ONE_LINK_ANNOTATION
 from dragoman_kit.namespace_access import NamespaceAccess
@@ -43,6 +44,49 @@ async def test_an_edit_whose_class_is_refused_leaves_the_pool_and_no_fragment(wo
         assert after["metadata"]["annotations"] == before["metadata"]["annotations"]
         if not is_late:
             assert (after, world.parents()) == (before, ["eth1"])
+
+
+@pytest.mark.parametrize("is_unreadable", [False, True])
+async def test_a_class_whose_answer_is_lost_never_gets_the_earlier_pool_back(world, is_unreadable):
+    written = []
+
+    class LosesAnswer(KubeCluster):
+        def update(self, path, body):
+            stored = super().update(path, body)
+            if "dryRun" not in path and body["kind"] == "AddressPool":
+                written.append(body["spec"]["ranges"][0]["cidr"])
+            if "dryRun" not in path and body["kind"] == "DeviceClass":
+                raise ServerUnavailable("the connection was reset")
+            return stored
+
+        def get(self, path):
+            if is_unreadable and written and "deviceclasses" in path:
+                raise ServerUnavailable("the connection was reset")
+            return super().get(path)
+
+    async with world.controller():
+        await world.settle(LAN)
+    async with world.controller(cluster_type=LosesAnswer):
+        assert (await world.settle(MOVED))["reason"] == APPLIED
+    assert written == [SECOND]
+
+
+async def test_the_pool_is_restored_if_the_server_fails_to_store_the_class(world):
+    written = []
+
+    class FailsToStore(KubeCluster):
+        def update(self, path, body):
+            if "dryRun" not in path and body["kind"] == "DeviceClass":
+                raise ServerUnavailable("a webhook is down", status=500)
+            if "dryRun" not in path and body["kind"] == "AddressPool":
+                written.append(body["spec"]["ranges"][0]["cidr"])
+            return super().update(path, body)
+
+    async with world.controller():
+        await world.settle(LAN)
+    async with world.controller(cluster_type=FailsToStore):
+        world.define(MOVED)
+        await world.until(lambda: written[:2] == [SECOND, FIRST])
 
 
 @pytest.mark.parametrize(
@@ -315,3 +359,12 @@ async def test_a_required_parameter_may_be_missing_only_if_claims_can_set_it(wor
     async with world.controller(manager=replace(dragoman_macvlan.plugin, parameters=Own)):
         assert (await world.settle(LAN))["message"].startswith("spec.parameters.tenant")
         assert (await world.settle(LAN | {"allowed": {"tenant": {}}}))["reason"] == APPLIED
+
+
+async def test_a_parameter_that_needs_a_vlan_may_lack_it_only_if_claims_can_set_it(world):
+    def check(parameters):
+        return [Fault("mtu", "needs a vlan")] if parameters.mtu and not parameters.vlan else []
+
+    async with world.controller(manager=replace(dragoman_macvlan.plugin, check_parameters=check)):
+        assert (await world.settle(LAN | {"mtu": 1400}))["message"] == "spec.mtu: needs a vlan"
+        assert (await world.settle(LAN | {"mtu": 1400, "allowed": {"vlan": {}}}))["reason"] == APPLIED
