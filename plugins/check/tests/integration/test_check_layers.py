@@ -55,6 +55,21 @@ def test_toml_and_json_are_merged_and_those_of_other_programs_are_skipped(check,
     assert (layer.endswith("conf.d/port.json"), path) == (True, "deviceManagerConfigs.acme.port")
 
 
+FOREIGN = {"conf.d/web.json": '{"service": {}}', "conf.d/inputs.toml": "[agent]", "conf.d/http.yaml": "instances: []"}
+
+
+@pytest.mark.parametrize("beside", [{}, {"settings.json": '{"theme": "dark"}'}, {"settings.json": "[1, 2]"}])
+def test_the_conf_d_of_another_program_is_skipped_in_a_folder(check, beside):
+    results = check({f"other/{name}": text for name, text in (FOREIGN | beside).items()}, ".")
+    assert (results.faults, results.warnings, results.checked) == ([], [], 0)
+
+
+@pytest.mark.parametrize("ours", ["settings.yaml", "conf.d/10.yaml"])
+def test_the_files_of_other_programs_are_errors_in_the_conf_d_of_an_agent(check, ours):
+    results = check(FOREIGN | {ours: acme(site="a")}, ".")
+    assert ({path for _, path in places(results)}, results.notes) == ({"service", "agent", "instances"}, [])
+
+
 def test_a_named_settings_file_gets_the_syntax_error_of_an_agent(check):
     (fault,) = check({"mine.json": '// mine\n{"logging": {}}\n- a: b: c'}).faults
     assert str(fault).startswith("mine.json: line 1: remove this comment")

@@ -12,13 +12,14 @@ import re
 import sys
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from functools import cache
 from pathlib import Path
 from typing import Final
 
 from dragoman.cli.command_plugins import PluginCheck
 from dragoman.cli.parameter_check.candidates import Plugins
 from dragoman.reload.fragments import fragment
-from dragoman.settings import LayeredFault, Settings, SettingsError, files
+from dragoman.settings import DEFAULT_FILE, LayeredFault, Settings, SettingsError, files
 from dragoman.settings.documents import is_cluster_object
 from dragoman.settings.installed import Installed
 from dragoman.settings.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
@@ -143,6 +144,7 @@ class _Checker:
         self.node_reports: list[manifests.Manifest] = []
         self.skipped = unrelated.Skipped()
         self._patches = patch_files
+        self._has_our_settings = cache(_has_our_settings)
         self._kinds = _KINDS | self.plugin_kinds.kinds
         """All kinds of object that are checked."""
         self._own_kinds = self._kinds - workloads.KINDS - {"Service"}
@@ -160,9 +162,7 @@ class _Checker:
         if self.charts.add_file(file):
             return
 
-        # Another program's file may happen to have the name of our main file.
-        is_foreign = file.in_folder and files.is_main(file.path) and unrelated.has_foreign_keys(file, _CONFIG_KINDS)
-        is_settings_path = _is_settings_path(file.path) and not is_foreign
+        is_settings_path = _is_settings_path(file.path) and not self._is_foreign(file)
         # In a folder, a file without a kind may be any program's YAML. It counts as settings only by its path or keys.
         objects_only = file.in_folder and not is_settings_path and not _SETTINGS_KEY.search(file.content)
         if file.path.suffix.lower() == ".toml":
@@ -196,6 +196,13 @@ class _Checker:
         for file, manifest in self._set_aside:
             if not self.generated.adopt(manifest.body):
                 self._object(file, manifest, is_wanted=True)
+
+    def _is_foreign(self, file: manifests.File) -> bool:
+        """Return whether a file that is named like our settings is another program's, as any ``conf.d`` may be."""
+        if not (file.in_folder and unrelated.has_foreign_keys(file, _CONFIG_KINDS)):
+            return False
+        # An agent reads all files of its own conf.d.
+        return not (files.is_drop_in(file.path) and self._has_our_settings(file.path.absolute().parent.parent))
 
     def _check_unquoted_numbers(self, file: manifests.File, documents: Sequence[manifests.Manifest]) -> None:
         if unquoted := values.unquoted_numbers(file.text):
@@ -365,6 +372,12 @@ def _syntax_errors(file: manifests.File) -> Sequence[LayeredFault]:
 
 def _is_settings_path(path: Path) -> bool:
     return files.is_main(path) or files.is_drop_in(path)
+
+
+def _has_our_settings(folder: Path) -> bool:
+    """Return whether the folder's main file, or one of its drop-ins, is ours. Raises ``Unreadable``."""
+    paths = filter(Path.is_file, files.candidates(folder / DEFAULT_FILE.name))
+    return not all(unrelated.has_foreign_keys(file, _CONFIG_KINDS) for file in find_files(paths))
 
 
 def _may_be_ours(body: JsonObject) -> bool:

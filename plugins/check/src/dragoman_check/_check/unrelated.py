@@ -57,8 +57,8 @@ class Skipped:
 def has_foreign_keys(file: manifests.File, own_kinds: Collection[str]) -> bool:
     """Return whether a file that is named like our settings is another program's.
 
-    That is so if none of its keys resembles a setting, or if it is an object of none of ``own_kinds``. The file may be
-    a template, and so not valid YAML.
+    That is so if none of its keys resembles a setting, if it is a JSON list, or if it is an object of none of
+    ``own_kinds``. The file may be a template, and so not valid YAML.
     """
     try:
         documents = parse_settings(file.content, toml=file.path.suffix == ".toml")
@@ -66,6 +66,8 @@ def has_foreign_keys(file: manifests.File, own_kinds: Collection[str]) -> bool:
         keys = _TOP_LEVEL_KEY.findall(file.text)
     else:
         keys = [str(key) for document in documents if isinstance(document, dict) for key in document]
+        if not keys:
+            return file.path.suffix == ".json" and any(isinstance(document, list) for document in documents)
     if "kind" in keys:
         return not any(kind.lower() in file.text.lower() for kind in own_kinds)
     known = schema.keys(Settings)
