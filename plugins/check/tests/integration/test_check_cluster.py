@@ -194,3 +194,12 @@ async def test_a_kind_that_may_not_be_listed_fails_the_check(check):
         result = await check(api)
 
     assert (result.exit_code, "you may not list them: resourceclaimtemplates" in result.output) == (1, True)
+
+
+@pytest.mark.parametrize("plural", ["servicecidrs", "nodes"])
+async def test_a_kind_that_is_only_compared_with_need_not_be_listed(check, plural):
+    async with ApiServer() as api:
+        api.faults.forbid(plural)
+        result = await check(api)
+
+    assert (result.exit_code, "you may not list servicecidrs" in result.output) == (0, plural == "servicecidrs")

@@ -8,7 +8,8 @@ import msgspec
 
 from dragoman.settings.kinds import CLUSTER_CONFIGS, NODE_CONFIGS, SOURCE_ANNOTATION
 from dragoman_check import _chart as chart
-from dragoman_hookspecs import Cluster, JsonObject, ObjectKind
+from dragoman_check._check.results import Results
+from dragoman_hookspecs import Cluster, Fault, JsonObject, ObjectKind
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.manifests import File, Manifest
 from dragoman_kit.commands.reader import CompactReader
@@ -51,8 +52,8 @@ class _Dump(File):
         return (Manifest(self.name, manifest.body, in_list=True) for manifest in super().objects(kinds, skipped))
 
 
-def dump(cluster: Cluster, plugin_kinds: Iterable[ObjectKind]) -> tuple[File, list[str]]:
-    """Return the cluster's objects, and the plural names of the kinds that the user may not list.
+def dump(cluster: Cluster, plugin_kinds: Iterable[ObjectKind]) -> tuple[File, list[ObjectKind]]:
+    """Return the cluster's objects, and the kinds that the user may not list.
 
     A kind whose CRD is not installed has no objects. Raises ``DragomanError``.
     """
@@ -60,9 +61,16 @@ def dump(cluster: Cluster, plugin_kinds: Iterable[ObjectKind]) -> tuple[File, li
     all_kinds = (*_KINDS, *plugin_kinds)
     lists = ({"apiVersion": "v1", "kind": "List", "items": list(_objects(reader, kind))} for kind in all_kinds)
     content = b"\n".join(map(msgspec.json.encode, lists))
-    # Without the Nodes, only the effect of each nodeSelector is unknown, and the checks say so.
-    denied = [kind.plural for kind in reader.denied if kind != kinds.NODES]
-    return _Dump(Path("cluster"), content, in_folder=False), denied
+    return _Dump(Path("cluster"), content, in_folder=False), reader.denied
+
+
+def report_denied(results: Results, denied: Collection[ObjectKind]) -> None:
+    """Report an error for the kinds that were to be checked. Nodes and ServiceCIDRs are only compared with."""
+    if unchecked := [kind.plural for kind in denied if kind not in (kinds.NODES, kinds.SERVICE_CIDRS)]:
+        results.add("cluster", [Fault("", f"not checked, because you may not list them: {', '.join(unchecked)}")])
+    # Without the Nodes, the effect of each nodeSelector is unknown, and the checks say so themselves.
+    if kinds.SERVICE_CIDRS in denied:
+        results.notes.append("ranges are not compared with those of Services, because you may not list servicecidrs")
 
 
 def _objects(reader: CompactReader, kind: ObjectKind) -> Iterator[JsonObject]:

@@ -13,7 +13,7 @@ from dragoman.cli.scope import Scope, access_options
 from dragoman_check._check import cluster, findings
 from dragoman_check._check.files import check_paths
 from dragoman_check._check.results import Results
-from dragoman_hookspecs import Fault
+from dragoman_hookspecs import ObjectKind
 from dragoman_kit.commands.terminal import printable
 
 _INPUT = click.Path(exists=True, allow_dash=True, path_type=Path)
@@ -55,7 +55,7 @@ def check(
 
     checks, problems = command_plugins.checks()
     dumps = []
-    denied: list[str] = []
+    denied: list[ObjectKind] = []
     if in_cluster:
         with Scope(ctx.obj, cluster=True, **access).connect() as api:
             sources = [each.generator.kind for each in checks if isinstance(each, command_plugins.SourceKind)]
@@ -63,8 +63,7 @@ def check(
         dumps.append(objects)
 
     results = check_paths([*files, *more], descriptors.find(), access["driver"], checks, dumps)
-    if denied:
-        results.add("cluster", [Fault("", f"not checked, because you may not list them: {', '.join(denied)}")])
+    cluster.report_denied(results, denied)
 
     results.warnings = list(dict.fromkeys([*problems, *results.warnings]))
     if output == "table":
