@@ -53,10 +53,11 @@ class Version:
 class Node:
     """A node that has these versions, the oldest first, and pods of those in ``running``."""
 
-    def __init__(self, *versions, running=()):
+    def __init__(self, *versions, running=(), disabled=()):
         sources = (essentials(each.fragment) | {"created": f"{age:05}"} for age, each in enumerate(versions))
-        composition = compose(Settings(), [parse(source, INSTALLED) for source in sources])
-        self._placement = Placement(Settings(), composition, INSTALLED)
+        settings = Settings(device_manager_configs={manager: {"enabled": False} for manager in disabled})
+        composition = compose(settings, [parse(source, INSTALLED) for source in sources])
+        self._placement = Placement(settings, composition, INSTALLED)
         devices = {}
         for each in versions:
             devices.setdefault(each.manager, {})[each.device.name] = each.device
@@ -103,6 +104,13 @@ def test_a_device_of_its_own_loses_only_to_the_network_that_has_its_vlan():
     node = Node(RED, GREEN, whole, free)
     assert node.devices == [RED.device, free.device]
     assert [cause.evidence for cause in node.causes] == ["VLAN 8 on eth1 is used by network green for macvlan links"]
+
+
+@pytest.mark.parametrize("disabled", ["macvlan", "vlan"])
+def test_the_last_list_of_a_manager_that_was_disabled_loses_every_conflict(disabled):
+    versions = Version("old", "macvlan", 8, may_share=False), Version("new", "vlan", 8)
+    node = Node(*versions, disabled=[disabled])
+    assert (node.devices, node.causes) == ([each.device for each in versions if each.manager != disabled], [])
 
 
 def test_a_running_pod_keeps_its_vlan_from_an_older_network():

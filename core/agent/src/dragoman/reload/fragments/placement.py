@@ -188,10 +188,13 @@ class Placement:
         }
 
     def _in_turn(self, keys: Collection[EntryKey]) -> Iterator[tuple[EntryKey, Fragment | None]]:
-        """Yield these entries with each of their fragments, in the order of precedence. Deleted entries come last."""
+        """Yield these entries with each of their fragments, in the order of precedence.
+
+        Those that are not in force come last: their fragment was deleted, or their manager was disabled.
+        """
         for fragment in self._fragments:
             for entry in fragment.entries:
-                if (key := (entry.manager.type, entry.name)) in keys:
+                if (key := (entry.manager.type, entry.name)) in keys and key in self._added:
                     yield key, fragment
         yield from ((key, None) for key in keys if key not in self._added)
 
