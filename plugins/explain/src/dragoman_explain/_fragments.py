@@ -48,22 +48,23 @@ def register_check(request: RegisterChecks) -> None:
 
 
 def _required(fragments: Sequence[JsonObject], objects: ObjectReader, driver: str) -> Iterator[list[Wanted]]:
-    """Yield the needs of each fragment, without its optional entries, and with the MTUs that their classes set."""
+    """Yield the needs of each fragment, without its optional entries. An entry is usable if any of its classes is."""
     mtus = _mtus_by_entry(objects.list(kinds.DEVICE_CLASSES) or (), driver)
     for fragment in fragments:
         parts = (wanted for wanted in wanted_in(fragment) if not wanted.need.is_optional)
-        yield [Wanted(replace(need, mtu=max(mtus[need.entry], default=0)), words) for need, words in parts]
+        yield [Wanted(replace(need, mtu=min(mtus[need.entry], default=0)), words) for need, words in parts]
 
 
 def _mtus_by_entry(classes: Sequence[JsonObject], driver: str) -> defaultdict[str, list[int]]:
+    """Return the MTU of each hand-written class that selects an entry, or 0 for one that sets none."""
     mtus = defaultdict(list)
     for body in (body for body in classes if not _is_generated(body)):
-        for config in objects_at(body, "spec", "config"):
-            mtu = object_at(config, "opaque", "parameters").get("mtu")
-            if isinstance(mtu, int) and text_at(config, "opaque", "driver") == driver:
-                expressions = (text_at(each, "cel", "expression") for each in objects_at(body, "spec", "selectors"))
-                for entry in Selection(expressions, driver).required(entries.ATTRIBUTE):
-                    mtus[entry].append(mtu)
+        configs = (each for each in objects_at(body, "spec", "config") if text_at(each, "opaque", "driver") == driver)
+        written = (object_at(config, "opaque", "parameters").get("mtu") for config in configs)
+        *_, mtu = 0, *(value for value in written if isinstance(value, int))  # A later config overrides.
+        expressions = (text_at(each, "cel", "expression") for each in objects_at(body, "spec", "selectors"))
+        for entry in Selection(expressions, driver).required(entries.ATTRIBUTE):
+            mtus[entry].append(mtu)
     return mtus
 
 
