@@ -15,6 +15,7 @@ from dragoman.settings.paths import boot_id
 from tests.bench import process
 from tests.bench.figures import Figure, middle
 from tests.bench.node import BenchNode, NotMeasured, Start
+from tests.fakes.agent_parts import IdleAgent
 
 ROWS = 500
 _BATCH = 50
@@ -98,7 +99,7 @@ async def _recover(bench: BenchNode) -> float:
         if len(ledger.allocations()) != ROWS:
             raise NotMeasured(f"the ledger has {len(ledger.allocations())} rows instead of {ROWS}")
         events = EventWriter(outside.kube.client, outside.clock, driver=settings.driver_name, node=bench.node.name)
-        context = outside.engine_context(ledger, hooks, bench.node.name, lambda _: None, events)
+        context = outside.engine_context(ledger, hooks, bench.node.name, events, IdleAgent(lambda _: None).parts())
         engine = Engine(context, orphan_grace=300)
         began = time.perf_counter()
         await engine.recovery.recover()

@@ -24,8 +24,6 @@ def break_method(cls, name):
     setattr(cls, name, broken)
 
 
-break_method(ClaimProblems, "prepare_ended")
-break_method(ClaimProblems, "unprepare_started")
 break_method(ClaimProblems, "current")
 break_method(ClaimProblems, "pods_waiting")
 break_method(DeviceNodeWarnings, "claim_reconciled")

@@ -9,7 +9,7 @@ node = node.restart()      # a new run of the agent over the same disk and the s
 node.close()               # in the end, by any run
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -24,6 +24,7 @@ from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.engine import Engine
 from dragoman.reconcile.status_queue import StatusQueue
 from dragoman_hookspecs import Device, Inventory
+from tests.fakes.agent_parts import IdleAgent
 from tests.fakes.clock import VirtualClock
 from tests.fakes.cluster import MemoryClaims, MemoryEvents, MemoryPodResources, MemoryStatus
 from tests.fakes.hooks import FakeHooks, FakeManager
@@ -59,6 +60,7 @@ class FakeNode:
         self.returned: list[AllocationRow] = []
         self.lost: Mapping[str, str] = {}
         self.resyncs: list[float] = []
+        self.agent = _RecordingAgent(self)
         self.hooks.links = self.links
         self.status_queue = StatusQueue(self.status, self.clock)
         self.context = EngineContext(
@@ -74,12 +76,7 @@ class FakeNode:
             claims=self.source,
             node_claims=self.source,
             pod_resources=self.pod_resources,
-            find=self.find,
-            wants_single_spec=lambda: self.single_spec,
-            on_late_attach=self.late.extend,
-            on_freed=self.returned.extend,
-            on_lost=lambda lost: setattr(self, "lost", lost),
-            resync_runtime=lambda: self.resyncs.append(self.clock.monotonic()),
+            agent=self.agent.parts(wants_single_spec=lambda: self.single_spec),
         )
         self.engine = Engine(self.context, orphan_grace=300)
         self.claims, self.sandboxes = self.engine.claims, self.engine.sandboxes
@@ -186,6 +183,26 @@ class FakeNode:
             "set up": set(self.hooks.set_up),
             "attached": dict(self.hooks.attached),
         }
+
+
+class _RecordingAgent(IdleAgent):
+    """Stores in the node what its engine reports."""
+
+    def __init__(self, node: FakeNode) -> None:
+        super().__init__(node.find)
+        self._node = node
+
+    def returned(self, rows: Sequence[AllocationRow]) -> None:
+        self._node.returned.extend(rows)
+
+    def resync(self) -> None:
+        self._node.resyncs.append(self._node.clock.monotonic())
+
+    def attached_late(self, devices: Iterable[str]) -> None:
+        self._node.late.extend(devices)
+
+    def lost_changed(self, lost: Mapping[str, str]) -> None:
+        self._node.lost = lost
 
 
 def pod_consumer(name: str) -> Consumer:

@@ -50,6 +50,7 @@ from dragoman_hookspecs import (
 )
 from dragoman_metadata.writer import plugin as metadata
 from dragoman_testkit.descriptors import held
+from tests.fakes.agent_parts import IdleAgent
 from tests.fakes.clock import VirtualClock
 from tests.fakes.cluster import MemoryClaims, MemoryEvents, MemoryPodResources, MemoryStatus
 from tests.fakes.links import MemoryLinks
@@ -161,7 +162,7 @@ class Node:
             events=self.events,
             claims=self.source,
             node_claims=self.source,
-            find=find,
+            agent=IdleAgent(find).parts(),
             status=self.reporting,
             pod_resources=self.pod_resources,
         )

@@ -28,6 +28,7 @@ from dragoman_hookspecs import Context, DetachDevice, Device, DeviceManager, Inv
 from dragoman_kit.managers import NetdevManager
 from dragoman_macvlan import plugin as macvlan
 from dragoman_metadata.writer import plugin as metadata
+from tests.fakes.agent_parts import IdleAgent
 from tests.fakes.cluster import MemoryEvents, MemoryPodResources, MemoryStatus
 
 from .boundaries import Boundaries, CountedHooks
@@ -156,12 +157,11 @@ class AgentRun:
             hooks=self.hooks,
             links=self.links,
             cdi=self.world.cdi,
-            wants_single_spec=lambda: self.world.single_specs,
             clock=self.clock,
             events=MemoryEvents(),
             claims=self.world.claims,
             node_claims=self.world.claims,
-            find=self._devices.get,
+            agent=IdleAgent(self._devices.get).parts(wants_single_spec=lambda: self.world.single_specs),
             status=StatusQueue(MemoryStatus(), self.clock),
             pod_resources=MemoryPodResources(),
         )

@@ -11,6 +11,7 @@ from dragoman.kube.conditions import TransitionTimes
 from dragoman.model.claims.status import ClaimStatus
 from dragoman.reconcile.status_check import StatusCheck
 from dragoman.reconcile.status_queue import StatusQueue
+from tests.fakes.agent_parts import IdleAgent
 
 from .statusclaims import DRIVER, device, make_claim, result
 
@@ -21,7 +22,7 @@ async def test_lost_status_is_written_again_and_older_claims_are_not_read(
 ):
     times = TransitionTimes()
     queue = StatusQueue(StatusWriter(client, versions, clock, times, driver=DRIVER), clock)
-    check = StatusCheck(queue, ClaimReader(client, clock, times), clock)
+    check = StatusCheck(queue, ClaimReader(client, clock, times), clock, IdleAgent(lambda _: None))
     tasks = [asyncio.create_task(work.run()) for work in (queue, check)]
     claims = {name: make_claim(server, result("a"), name=name) for name in ("oldest", "kept", "lost", "later")}
 

@@ -120,7 +120,7 @@ class World:
         node.hooks.addresses.forget_releases()
         await node.recover()
         self.check = LedgerCheck(node.engine, self._read_claims, self.kernel.read)
-        node.claims.before_prepare = self.check.before_prepare
+        node.agent.before_prepare = self.check.before_prepare
         await node.sandboxes.synchronize([sandbox for _, sandbox in self.pods.values()])
         await self.idle()
         if checked:

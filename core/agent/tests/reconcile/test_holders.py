@@ -80,7 +80,7 @@ async def test_nothing_is_freed_until_the_holders_claim_can_be_read(node):
 
 async def test_nothing_is_freed_until_the_ledger_is_checked(node):
     node.source.delete((await prepared(node, "a", "vf0")).ref)
-    node.claims.holders.is_ledger_checked = lambda: False
+    node.agent.is_done = lambda: False
     coming = asyncio.create_task(node.prepare(node.claim("b", "vf0")))
     await node.clock.advance(44)
     assert "still held by claim default/a" in coming.result().error

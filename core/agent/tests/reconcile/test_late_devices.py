@@ -2,11 +2,9 @@
 
 import asyncio
 from collections import defaultdict
-from dataclasses import replace
 
 from dragoman.aio.clock import finished
 from dragoman.model.claims.sandboxes import Sandbox
-from dragoman.reconcile.engine import Engine
 from dragoman_hookspecs import DeviceError
 from tests.fakes.node import FakeNode
 
@@ -78,8 +76,7 @@ def delay_reports(node):
     async def container_blockers(sandbox, seconds):
         return [] if await finished(node.clock, seconds, reports[sandbox.pod_name]) else ["its networks to be reported"]
 
-    node.engine = Engine(replace(node.context, container_blockers=container_blockers), orphan_grace=300)
-    node.claims, node.sandboxes = node.engine.claims, node.engine.sandboxes
+    node.agent.container_blockers = container_blockers
     return reports
 
 

@@ -15,7 +15,6 @@ from .sandboxworld import prepared, run
 @pytest.fixture(autouse=True)
 def tracked(node):
     node.tracker = ClaimProblems(node.engine)
-    node.claims.on_prepared, node.claims.on_unprepare = node.tracker.prepare_ended, node.tracker.unprepare_started
 
 
 def shown(node):

@@ -10,13 +10,13 @@ The parts that only observe are called through ``isolation``, so that an error i
 import asyncio
 import contextlib
 from collections.abc import Sequence
-from dataclasses import replace
 from functools import partial
 
 from dragoman.aio.clock import SystemClock
 from dragoman.aio.tasks import Background
 from dragoman.app import wiring
 from dragoman.app.devices import NodeDevices
+from dragoman.app.engine_listener import EngineListener
 from dragoman.control.server import ControlServer
 from dragoman.devices.health.board import HealthBoard, HealthTimes
 from dragoman.devices.health.pod_events import OutageEvents
@@ -36,6 +36,7 @@ from dragoman.model.errors import Unavailable
 from dragoman.nri.plugin import NriPlugin
 from dragoman.plugins import PluginSet, blocked
 from dragoman.plugins.hooks import Hooks
+from dragoman.reconcile.agent_parts import AgentParts
 from dragoman.reconcile.current_ledger import CurrentLedger
 from dragoman.reconcile.engine import Engine
 from dragoman.reconcile.ledger_check.runner import LedgerCheckRunner
@@ -47,7 +48,6 @@ from dragoman.reload.live_settings import LiveSettings
 from dragoman.reload.node_config.watcher import NodeConfigWatcher
 from dragoman.settings import Settings
 from dragoman.settings.paths import control_socket, driver_lock
-from dragoman.status.claim_problems import ClaimProblems
 from dragoman.status.commands import Commands
 from dragoman.status.device_nodes import DeviceNodeWarnings
 from dragoman.status.inspector import Inspector
@@ -100,7 +100,6 @@ class Components:
         self.gate = Gate()
         self.ledger = CurrentLedger(settings)
         self._engine: Engine | None = None
-        self._claim_problems: ClaimProblems | None = None
         self.ledger_monitor = LedgerMonitor(self.clock, self._ledger_problem_changed)
         self.ledger_check = LedgerCheckRunner(self.engine, self.hooks.addresses, self.clients.kube.node_claims)
         self.late_managers = LateManagers(plugins, self.hooks, self.engine, settings.paths.state_dir)
@@ -211,7 +210,6 @@ class Components:
             nri=self.nri,
             handover=self.handover,
             engine=self.engine,
-            claim_tracker=self._claim_tracker,
             reported=self.problems,
             polled_problems=self._polled_problems,
             isolation=self.isolation,
@@ -263,35 +261,35 @@ class Components:
 
     def build_engine(self, ledger: Ledger) -> None:
         """Build the reconcile loop over the ledger that was just opened."""
-        settings, devices, isolation = self.live.now, self.devices, self.isolation
-        context = replace(
-            self.clients.engine_context(ledger, self.hooks, settings.node, devices.advertised.find, self.events),
-            wants_single_spec=lambda: self.live.now.single_cdi_spec,
-            on_rows_changed=self._devices_changed,
-            wait_for_rescan=devices.inventory.wait_for_rescan,
-            on_freed=devices.inventory.returned,
-            # A changed health report makes the kubelet retry the waiting pod at once.
-            on_late_attach=isolation.wrap(self.health.touch),
-            on_lost=isolation.wrap(self.health.set_lost),
-            on_reconciled=self._claim_reconciled,
-            container_blockers=self.pod_reports.container_blockers,
-            resync_runtime=self.nri.resync,
-            complete_parameters=self._networks.complete,
+        settings = self.live.now
+        listener = EngineListener(
+            isolation=self.isolation,
+            health=self.health,
+            pod_reports=self.pod_reports,
+            pod_observers=self.pod_observers,
+            device_node_warnings=self.device_node_warnings,
+            publish_devices=self._devices_changed,
         )
-        self.hooks.set_records(context.records)
+        parts = AgentParts(
+            advertised=self.devices.advertised,
+            inventory=self.devices.inventory,
+            continuity=self.side_client.continuity,
+            ledger_check=self.ledger_check,
+            cluster_networks=self._networks,
+            runtime=self.nri,
+            pod_reports=self.pod_reports,
+            listener=listener,
+            wants_single_spec=lambda: self.live.now.single_cdi_spec,
+        )
 
-        engine = Engine(context, orphan_grace=settings.orphans.grace_time)
-        # Another agent may have served the node since the last engine, so its claims' problems are not kept.
-        claim_problems = ClaimProblems(engine)
-        engine.status_check.on_changed = self.pod_reports.repeat
-        engine.claims.before_new_claim = self.side_client.continuity.wait_settled
-        engine.claims.on_prepared = isolation.wrap(claim_problems.prepare_ended)
-        engine.claims.on_unprepare = isolation.wrap(claim_problems.unprepare_started)
-        self._engine, self._claim_problems = engine, claim_problems
+        context = self.clients.engine_context(ledger, self.hooks, settings.node, self.events, parts)
+        self.hooks.set_records(context.records)
+        self._engine = Engine(context, orphan_grace=settings.orphans.grace_time)
 
     def drop_engine(self) -> None:
         """Forget the engine, before its ledger is closed."""
-        self._engine = self._claim_problems = None
+        self._engine = None
+        self.ledger_check.drop()
 
     async def apply_settings(self, extended: Settings, tasks: Background) -> None:
         """Pass settings to the plugins, and recover recreated managers in ``tasks``. Raises ``InvalidConfig``."""
@@ -306,11 +304,6 @@ class Components:
         with contextlib.suppress(Unavailable):  # a passive agent recovers everything when it becomes active
             async with self.gate.operation(f"recover the devices of {type_}"):
                 await self.engine().recovery.recover_manager(type_)
-
-    def _claim_tracker(self) -> ClaimProblems:
-        if self._claim_problems is None:
-            raise Unavailable(_NO_LEDGER)
-        return self._claim_problems
 
     def _users(self, device: str) -> list[tuple[Sandbox, str]]:
         return self._engine.users(device) if self._engine else []
@@ -341,11 +334,6 @@ class Components:
     def _ledger_problem_changed(self) -> None:
         self.problems.report("ledger", filter(None, [self.ledger_monitor.problem]))
         self._devices_changed()
-
-    def _claim_reconciled(self, uid: str) -> None:
-        self.pod_reports.claim_reconciled(uid)
-        self.isolation.call(self.pod_observers.claim_reconciled, uid)
-        self.isolation.call(self.device_node_warnings.claim_reconciled, uid)
 
     def _retry_lost_devices(self) -> None:
         if self._engine:

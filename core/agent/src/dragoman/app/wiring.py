@@ -1,7 +1,6 @@
 """Translates settings into the arguments of the agent's components."""
 
 import os
-from collections.abc import Callable
 from dataclasses import dataclass
 
 from dragoman.aio import overdue
@@ -17,11 +16,11 @@ from dragoman.kubelet.registration import Retry
 from dragoman.ledger.ledger import Ledger
 from dragoman.linux.cdi import CdiFolder
 from dragoman.linux.links import HostLinks
-from dragoman.model.allocations.plan import Known
 from dragoman.plugins import PluginSet, PluginStatus, contexts, known_managers, load
 from dragoman.plugins.catalog import LONG_TIMEOUT, is_named
 from dragoman.plugins.hooks import Hooks
 from dragoman.plugins.sections import Sections
+from dragoman.reconcile.agent_parts import AgentParts
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.ports import EventSink
 from dragoman.reconcile.status_queue import StatusQueue
@@ -68,9 +67,9 @@ class Clients:
         await self.kube.client.aclose()
 
     def engine_context(
-        self, ledger: Ledger, hooks: Hooks, node: str, find: Callable[[str], Known | None], events: EventSink
+        self, ledger: Ledger, hooks: Hooks, node: str, events: EventSink, agent: AgentParts
     ) -> EngineContext:
-        """Return the dependencies of a reconcile loop over this ledger. The caller adds the callbacks."""
+        """Return the dependencies of a reconcile loop over this ledger."""
         return EngineContext(
             driver=self.settings.driver_name,
             pool=node,
@@ -84,7 +83,7 @@ class Clients:
             claims=self.kube.claims,
             node_claims=self.kube.node_claims,
             pod_resources=self.pod_resources,
-            find=find,
+            agent=agent,
             state_dir=self.settings.paths.state_dir,
         )
 

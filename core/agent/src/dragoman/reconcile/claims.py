@@ -5,10 +5,33 @@ call here requests a pass, waits for it, and turns its outcome into the caller's
 
 A *row* is the ledger's entry for one device of a claim. If the ledger was lost, a *rebuild* restores the rows from the
 claims' status on the API server, and calls for such a claim wait for it.
+
+A prepare waits for these things, in this order, and for each only if it concerns the claim. Before the pass:
+
+ 1. The API server, for the claim. If it is unavailable, the ledger answers for a claim that is prepared.
+ 2. The other nodes, after a restore of etcd (``continuity``): they must first get back the addresses that they use.
+ 3. The rebuild of a lost ledger (``rebuild``): the claim may have been prepared before.
+ 4. The ledger check after a start (``ledger_check``): an old ledger would assign the addresses of running pods.
+ 5. The labels of the claim's namespace (``namespace_labels``): its class may select namespaces by them.
+ 6. The claim's earlier pods (``holders``): if it was allocated anew, they may still use its previous devices.
+
+In the pass, which begins when the claim's earlier passes have ended (``allocation_steps.prepare``):
+
+ 7. The next scan (``inventory``): only it shows whether the settings still select a device that was just freed.
+ 8. The fragment of a new Network: on a device that is published already, pods can arrive before it.
+ 9. The cluster's address ranges (``cluster_networks``): some routes are made from them.
+10. A recovery of the manager's devices, which removes those without a row, and the plans of its other claims.
+11. The plugins' hooks: the address provider, the manager, the link plugins and the writers. If a writer is not loaded,
+    the prepare does not wait for it, but fails before wait 8.
+
+After the pass:
+
+12. Another claim that holds one of the devices and is about to be freed (``holders``). The pass is then repeated.
+    This wait and wait 6 share ``DEVICE_TIMEOUT``.
 """
 
 import asyncio
-from collections.abc import Awaitable, Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from loguru import logger
@@ -23,6 +46,7 @@ from dragoman.model.errors import Failure, Unavailable, summarize
 from dragoman.reconcile import describe, namespace_labels
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Action, Goal, Step
+from dragoman.reconcile.failed_prepares import FailedPrepares
 from dragoman.reconcile.holders import Holders
 from dragoman.reconcile.rebuild import LedgerRebuild
 from dragoman.reconcile.worker import Outcome, Request, Workers
@@ -67,17 +91,10 @@ class ClaimService:
         self._context = context
         self._workers = workers
         self._rebuild = rebuild
-        self.holders = Holders(context, workers)
+        self._holders = Holders(context, workers)
+        self.failed = FailedPrepares(context.clock)
         self._preparing: dict[object, str] = {}
         """The claim UID of each running prepare, by a token for that call. An unprepare removes its claim's entries."""
-        self.before_new_claim: Callable[[], Awaitable[None]] | None = None
-        """Awaited before preparing a claim that is not prepared yet."""
-        self.before_prepare: Callable[[Claim], Awaitable[None]] | None = None
-        """Awaited with each claim that was read from the API server. An error fails the prepare."""
-        self.on_prepared: Callable[[ClaimRef, Claim | None, Failure | None], None] = lambda *_: None
-        """Called after each prepare, with the claim if it was read, and the failure if there was one."""
-        self.on_unprepare: Callable[[ClaimRef], None] = lambda _: None
-        """Called when an unprepare begins."""
 
     async def prepare(self, claims: Sequence[ClaimRef]) -> Mapping[str, PrepareAnswer]:
         """Prepare the claims concurrently, and return one answer for each UID."""
@@ -120,24 +137,24 @@ class ClaimService:
         call = object()
         self._preparing[call] = ref.uid
         try:
-            claim = await self._read(ref)
+            claim = await self._admit(ref)
             outcome = await self._until_prepared(ref, claim)
             devices = describe.answer(self._context, outcome.rows, outcome.files or describe.Files())
         except Exception as error:  # noqa: BLE001 - one claim must not fail the batch
             # If an unprepare has overtaken this call, no later call would clear a reported failure.
             if call in self._preparing:
-                self.on_prepared(ref, claim, Failure(error))
+                self.failed.record(ref, claim, Failure(error))
             return PrepareAnswer(error=_log_failure(ref, "prepared", error))
         finally:
             self._preparing.pop(call, None)
 
-        self.on_prepared(ref, claim, None)
+        self.failed.forget(ref)
         names = ", ".join(device.device for device in devices)
         logger.bind(claim=ref.label).info("{} is prepared: {}", ref, names or "no devices")
         return PrepareAnswer(devices=devices)
 
-    async def _read(self, ref: ClaimRef) -> Claim | None:
-        """Return the claim, or None if the API server is unavailable and the ledger can answer."""
+    async def _admit(self, ref: ClaimRef) -> Claim | None:
+        """Return the claim once it may be prepared, or None if the API server is away and the ledger can answer."""
         try:
             claim = await self._context.claims.read(ref)
         except Unavailable:
@@ -147,15 +164,19 @@ class ClaimService:
             raise
 
         allocated_keys(claim, self._context.driver)  # refuses a claim that is not allocated
-        if self.before_new_claim and not are_prepared(self._context.ledger.of_claim(ref.uid)):
-            await self.before_new_claim()
-        # Status entries of this driver show that the claim was prepared before, so a lost ledger may have had its rows.
-        if own_entries(claim, self._context.driver):
-            await self._rebuild.wait_for(ref)
-        if self.before_prepare:
-            await self.before_prepare(claim)
+        await self._wait_for_node(claim)
         await namespace_labels.check(self._context, claim)
         return claim
+
+    async def _wait_for_node(self, claim: Claim) -> None:
+        """Wait until the node can trust what it knows of the claim: waits 2 to 4 of this module's list."""
+        context = self._context
+        if not are_prepared(context.ledger.of_claim(claim.uid)):
+            await context.agent.continuity.wait_settled()
+        # Status entries of this driver show that the claim was prepared before, so a lost ledger may have had its rows.
+        if own_entries(claim, context.driver):
+            await self._rebuild.wait_for(claim.ref)
+        await context.agent.ledger_check.before_prepare(claim)
 
     def _may_have_lost_addresses(self, row: AllocationRow) -> bool:
         """Return whether the row's addresses may no longer be its own, so that the ledger alone cannot answer.
@@ -173,7 +194,7 @@ class ClaimService:
         deadline = clock.monotonic() + DEVICE_TIMEOUT
         request = Request()  # Without the claim, as when the API server is away, the files are written from the ledger.
         if claim:
-            await self.holders.wait_for_earlier_pods(claim, deadline)
+            await self._holders.wait_for_earlier_pods(claim, deadline)
             request = Request(Goal.KEEP if self._is_kept(claim) else Goal.PREPARE, claim)
 
         while True:
@@ -185,7 +206,7 @@ class ClaimService:
                 break
             if not isinstance(failure.error, DeviceHeld) or clock.monotonic() >= deadline:
                 raise DeviceError(failure.reason)
-            await self.holders.wait_for_other_claim(failure.error, deadline)
+            await self._holders.wait_for_other_claim(failure.error, deadline)
 
         # A device that cannot be attached does not fail the prepare, because its guard (a CDI spec that is written
         # only after the attach) holds the containers back.
@@ -215,7 +236,7 @@ class ClaimService:
 
     async def _unprepare(self, ref: ClaimRef) -> str:
         self._preparing = {call: uid for call, uid in self._preparing.items() if uid != ref.uid}
-        self.on_unprepare(ref)
+        self.failed.forget(ref)
         try:
             await self._rebuild.wait_for(ref)
             await self._free(ref, Request(Goal.FREE))

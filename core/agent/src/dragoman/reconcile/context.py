@@ -5,17 +5,16 @@ The *host-link rule* refuses a device whose host link is needed for something el
 A device's *guard* is the CDI spec without which its containers cannot start.
 """
 
-import asyncio
-from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from dragoman.aio.clock import Clock
 from dragoman.aio.locks import Changes, KeyedLocks, SharedLocks
 from dragoman.ledger.ledger import Ledger
+from dragoman.model.allocations import rebuild
 from dragoman.model.allocations.hook_records import to_record
 from dragoman.model.allocations.placement import SandboxTable
-from dragoman.model.allocations.plan import Known
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.claims.claim import Claim, ClaimRef
 from dragoman.model.claims.parameters import Kind
@@ -23,17 +22,18 @@ from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import Topology, conflict, needs_topology
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced
 from dragoman.plugins.hooks import Hooks, LazyRecords, PluginMissing
+from dragoman.reconcile.agent_parts import AgentParts
 from dragoman.reconcile.ports import CdiFiles, ClaimSource, EventSink, Links, NodeClaims, PodResources
 from dragoman.reconcile.reallocated import ReallocatedClaims
-from dragoman.reconcile.runtime_calls import ContainerBlockers, RuntimeCalls
+from dragoman.reconcile.runtime_calls import RuntimeCalls
 from dragoman.reconcile.status_queue import StatusQueue
-from dragoman_hookspecs import Device, DeviceError, JsonObject, Record
+from dragoman_hookspecs import Device, DeviceError, Record
 from dragoman_kit import titles
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EngineContext:
-    """The ledger, the plugins, the outside world and the shared state that every step and service works with."""
+    """The ledger, the plugins, the outside world, the rest of the agent, and the state that all steps share."""
 
     driver: str
     pool: str
@@ -48,31 +48,9 @@ class EngineContext:
     claims: ClaimSource
     node_claims: NodeClaims
     pod_resources: PodResources
-    find: Callable[[str], Known | None]
-    """Looks up an advertised device by its name."""
+    agent: AgentParts
     state_dir: Path | None = None
     """The agent's state folder."""
-
-    wait_for_rescan: Callable[[Collection[str]], Awaitable[None]] = lambda _: asyncio.sleep(0)
-    """Returns once ``find`` knows whether these devices are advertised, which it may not just after they were freed."""
-    on_rows_changed: Callable[[], None] = lambda: None
-    """Called when allocation rows were added or removed, or their devices changed."""
-    on_freed: Callable[[Sequence[AllocationRow]], None] = lambda _: None
-    """Gets the rows of freed devices, just before they are deleted."""
-    on_late_attach: Callable[[Iterable[str]], None] = lambda _: None
-    """Gets the devices whose containers may have been refused and can start now."""
-    on_lost: Callable[[Mapping[str, str]], None] = lambda _: None
-    """Gets all lost devices, each with the reason."""
-    on_reconciled: Callable[[str], None] = lambda _: None
-    """Gets a claim's UID at the end of each pass."""
-    container_blockers: ContainerBlockers = lambda *_: asyncio.sleep(0, result=())
-    """Waits up to the given seconds, and returns what besides its devices a sandbox's containers still wait for."""
-    resync_runtime: Callable[[], None] = lambda: None
-    """Has the runtime list its sandboxes again."""
-    wants_single_spec: Callable[[], bool] = lambda: False
-    """Returns whether a new claim's devices may have one CDI spec each, the guard's, instead of two."""
-    complete_parameters: Callable[[JsonObject], Awaitable[JsonObject]] | None = None
-    """Returns a device's parameters as they are to be stored in its row."""
 
     sandboxes: SandboxTable = field(default_factory=SandboxTable)
     runtime_calls: RuntimeCalls = field(default_factory=RuntimeCalls)
@@ -94,6 +72,11 @@ class EngineContext:
             return self.hooks.manager(manager).kind
         except PluginMissing:
             return None
+
+    def node_for_rebuild(self) -> rebuild.Node:
+        """Return what a rebuild of rows from a claim's status needs to know of this node."""
+        find = self.agent.advertised.find
+        return rebuild.Node(driver=self.driver, pool=self.pool, boot_id=self.ledger.boot_id, find=find, kind=self.kind)
 
     def record(self, row: AllocationRow, attachment: AttachmentRow | None = None) -> Record:
         """Return a row as hooks see it."""

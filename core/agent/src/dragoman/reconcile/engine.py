@@ -35,7 +35,7 @@ class Engine:
         self.recovery = NodeRecovery(context, self.workers, self.verifier)
         self.rebuild = LedgerRebuild(context, self.sandboxes, self.recovery)
         self.claims = ClaimService(context, self.workers, self.rebuild)
-        self.status_check = StatusCheck(context.status, context.claims, context.clock)
+        self.status_check = StatusCheck(context.status, context.claims, context.clock, context.agent.pod_reports)
         self.sweeper = Sweeper(context, self.workers, orphan_grace)
 
     def background(self) -> Sequence[Work]:

@@ -5,7 +5,6 @@ The successor's prepare then arrives a few seconds too early, and after a failur
 """
 
 import asyncio
-from collections.abc import Callable
 
 from loguru import logger
 
@@ -32,8 +31,6 @@ class Holders:
     def __init__(self, context: EngineContext, workers: Workers) -> None:
         self._context = context
         self._workers = workers
-        self.is_ledger_checked: Callable[[], bool] = lambda: True
-        """Until the ledger is compared with the node's pods, a row's device may be in a pod that it does not know."""
 
     async def wait_for_other_claim(self, held: DeviceHeld, deadline: float) -> None:
         """Return once the holder's row is gone.
@@ -89,7 +86,7 @@ class Holders:
 
     def _can_free(self, holder: AllocationRow) -> bool:
         context, ledger = self._context, self._context.ledger
-        if ledger.rebuilt or not self.is_ledger_checked() or self._workers.draining:
+        if ledger.rebuilt or not context.agent.ledger_check.is_done() or self._workers.draining:
             return False
         # A queued pass could prepare the claim anew, and those rows must not be freed.
         if ledger.allocation(holder.key) != holder or self._workers[holder.claim.uid].passes:

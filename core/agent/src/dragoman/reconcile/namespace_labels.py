@@ -40,5 +40,5 @@ async def check(context: EngineContext, claim: Claim) -> None:
 
 def _is_own_parameter(context: EngineContext, device: str) -> bool:
     """Return whether the device's manager has a parameter ``namespaceSelector``, which is then no rule."""
-    known = context.find(device)
+    known = context.agent.advertised.find(device)
     return known is not None and "namespaceSelector" in known.kind.keys

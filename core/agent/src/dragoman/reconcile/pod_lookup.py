@@ -63,7 +63,7 @@ class PodLookup:
         """By sandbox id."""
         self._started = Wakeup()
         """Set whenever a sandbox arrives."""
-        context.reallocated.on_changed = self._reallocation_changed
+        context.reallocated.on_change(self._reallocation_changed)
 
     async def run(self) -> None:
         """Watch the node's pods until cancelled, so that lookups need no request.

@@ -43,8 +43,7 @@ class ReallocatedClaims:
     """The node's reallocated claims, by UID."""
 
     def __init__(self, ledger: Ledger) -> None:
-        self.on_changed: Callable[[str], None] = lambda _: None
-        """Gets the UID of a claim that was added, changed or removed."""
+        self._listeners: list[Callable[[str], None]] = []
         self._ledger = ledger
         self._claims: dict[str, Reallocation] = {}
         with suppress(msgspec.MsgspecError):  # A damaged list is found again by reading the claims.
@@ -53,6 +52,10 @@ class ReallocatedClaims:
 
     def __iter__(self) -> Iterator[Reallocation]:
         return iter(list(self._claims.values()))
+
+    def on_change(self, listener: Callable[[str], None]) -> None:
+        """Call ``listener`` with the UID of each claim that is added, changed or removed."""
+        self._listeners.append(listener)
 
     def get(self, uid: str) -> Reallocation | None:
         """Return a claim's reallocation, if one is known."""
@@ -68,7 +71,8 @@ class ReallocatedClaims:
         else:
             del self._claims[claim.uid]
         self._save()
-        self.on_changed(claim.uid)
+        for listener in self._listeners:
+            listener(claim.uid)
 
     def forget(self, claim: ClaimRef) -> None:
         """Forget a claim and any earlier one of its name, because the kubelet caches claims by name."""

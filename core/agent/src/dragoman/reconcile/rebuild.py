@@ -21,7 +21,7 @@ from dragoman.aio.clock import finished
 from dragoman.aio.locks import Changes
 from dragoman.aio.retries import caller_retries
 from dragoman.aio.wakeup import LogOnce
-from dragoman.model.allocations.rebuild import Node, RebuiltDevice, rebuild_claim
+from dragoman.model.allocations.rebuild import RebuiltDevice, rebuild_claim
 from dragoman.model.allocations.records import NOT_RECOVERED, AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AttachmentState
 from dragoman.model.claims.claim import Claim, ClaimRef
@@ -111,9 +111,7 @@ class LedgerRebuild:
     async def _restore(self, claims: Sequence[Claim]) -> None:
         """Write the rows of those claims that the ledger does not know."""
         context, ledger = self._context, self._context.ledger
-        node = Node(
-            driver=context.driver, pool=context.pool, boot_id=ledger.boot_id, find=context.find, kind=context.kind
-        )
+        node = context.node_for_rebuild()
         rebuilt = [rebuild_claim(claim, node) for claim in claims if not ledger.knows(claim.uid)]
         self._problems.update([f"cannot be restored: {problem}" for claim in rebuilt for problem in claim.problems])
 
@@ -127,7 +125,7 @@ class LedgerRebuild:
         ]
 
         ledger.restore(rows, attachments)
-        context.on_rows_changed()
+        context.agent.listener.rows_changed()
         self._progress.notify()
         for row in rows:
             logger.bind(claim=row.claim.label).info("device {} of {} is restored", row.key.device, row.claim)

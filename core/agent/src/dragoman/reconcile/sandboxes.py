@@ -136,7 +136,8 @@ class SandboxService:
 
         if missing := self._missing_links(sandbox) or (running and self._stale_guard(running.sandbox, container)):
             return f"{waits} {missing}"
-        if blockers := await self._context.container_blockers(sandbox, deadline - self._context.clock.monotonic()):
+        seconds_left = deadline - self._context.clock.monotonic()
+        if blockers := await self._context.agent.pod_reports.container_blockers(sandbox, seconds_left):
             return f"{waits} {blockers[0]}"
 
         if running:
@@ -173,7 +174,7 @@ class SandboxService:
             # Count the rounds in a row in which each claim had no sandbox, to give up on one whose pod never starts.
             attempts = Counter({uid: attempts[uid] + 1 for uid in before & self._without_sandbox()})
             if any(count <= RESYNC_ATTEMPTS for count in attempts.values()):
-                self._context.resync_runtime()
+                self._context.agent.runtime.resync()
 
     async def _stale_device_nodes(self, sandbox: Sandbox, deadline: float) -> str:
         """Verify the pod's devices that consist only of files in /dev. Return why one is out of date, or "".

@@ -5,12 +5,12 @@ After an ordinary restart of the API server, a node at rest reads one claim and 
 """
 
 import math
-from collections.abc import Callable
 from typing import Final
 
 from dragoman.aio.clock import Clock
 from dragoman.aio.work_queue import WorkQueue
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced
+from dragoman.reconcile.agent_parts import PodReports
 from dragoman.reconcile.ports import ClaimSource
 from dragoman.reconcile.status_queue import StatusQueue
 from dragoman_hookspecs import DragomanError
@@ -22,9 +22,8 @@ _DELAY: Final = 5.0
 class StatusCheck:
     """Compares the claims in the API server with what the status queue has written, and repeats lost writes."""
 
-    def __init__(self, status: StatusQueue, claims: ClaimSource, clock: Clock) -> None:
-        self.on_changed: Callable[[str], None] = lambda _: None
-        """Gets the UID of each claim that differs."""
+    def __init__(self, status: StatusQueue, claims: ClaimSource, clock: Clock, pod_reports: PodReports) -> None:
+        self._pod_reports = pod_reports
         self._status = status
         self._claims = claims
         self._queue = WorkQueue(self._attempt, clock, workers=1)
@@ -57,7 +56,7 @@ class StatusCheck:
 
             if claim.resource_version != str(write.revision):
                 self._status.repeat(claim.uid)
-                self.on_changed(claim.uid)
+                self._pod_reports.repeat(claim.uid)
             elif write.time < since:
                 # This write is older than any restore and has survived, so all earlier ones have too. A newer write
                 # may have been made after the restore, and proves nothing.

@@ -142,7 +142,7 @@ class Worker:
         outcome.files = self.observer.files
         lost_by_guests = {device.key for device in state.devices if device.presence is Presence.GUEST_LINK_GONE}
         self.reporter.report(self.observer.sandbox, outcome.failed, self.observer.drifted, lost_by_guests)
-        context.on_reconciled(self._uid)
+        context.agent.listener.claim_reconciled(self._uid)
 
     async def _claim_step(self, action: Action, state: ClaimState, request: Request, outcome: Outcome) -> None:
         """Run an action on the whole claim. ``Action`` describes each."""
@@ -158,7 +158,7 @@ class Worker:
                 raise ClaimInUse(rows[0].claim, in_use, reallocated=request.goal is Goal.PREPARE)
             case Action.MARK_FREEING:
                 ledger.put_allocations([replace(row, state=AllocationState.FREEING) for row in rows])
-                context.on_rows_changed()
+                context.agent.listener.rows_changed()
                 context.status.forget(self._uid)
                 for row in rows:
                     self.observer.record_drift(row.key, drift=())
@@ -222,8 +222,8 @@ class Worker:
         context = self._context
         assert attachment is not None
         # Plugins may have to report the pod first. If that is slow, answer the runtime's call without waiting for it.
-        await context.runtime_calls.release_if_slow(attachment.sandbox, context.container_blockers)
-        if blockers := await context.container_blockers(attachment.sandbox, REPORT_TIMEOUT):
+        await context.runtime_calls.release_if_slow(attachment.sandbox, context.agent.pod_reports.container_blockers)
+        if blockers := await context.agent.pod_reports.container_blockers(attachment.sandbox, REPORT_TIMEOUT):
             raise AttachPending(f"{attachment.sandbox} waits for {blockers[0]}")
 
         running = context.sandboxes.running.get(attachment.key.sandbox_id)
@@ -238,7 +238,7 @@ class Worker:
 
         # The runtime is no longer waiting for this sandbox, so it may already have failed to create containers.
         if running is not None and not running.runtime_waits:
-            context.on_late_attach([key.device])
+            context.agent.listener.attached_late([key.device])
 
     async def _attach(self, row: AllocationRow, pending: AttachmentRow | None, outcome: Outcome) -> None:
         """Attach a device, or continue its ``pending`` attachment."""
@@ -400,8 +400,8 @@ class Workers(dict[str, Worker]):
         return [self[uid].request() for uid in dict.fromkeys(uids)]
 
     def publish_lost(self) -> None:
-        """Pass the lost devices of all claims to the context's ``on_lost``."""
-        self._context.on_lost(
+        """Pass the lost devices of all claims to the agent's listener."""
+        self._context.agent.listener.lost_changed(
             {name: reason for worker in self.values() for name, reason in worker.reporter.unhealthy.items()}
         )
 

@@ -7,62 +7,24 @@ whose ``reporter`` holds the claim's current problems and warnings.
 """
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 
 import msgspec
 
 from dragoman.model.causes import facts_of
-from dragoman.model.claims.claim import Claim, ClaimRef, Consumer
-from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Failure
 from dragoman.model.packages import package_note
 from dragoman.reconcile import reallocated
 from dragoman.reconcile.engine import Engine
 from dragoman_kit.reports import Facts, ReportedProblem
 from dragoman_kit.wording import some
 
-FAILURE_LIFETIME = 180.0
-"""Seconds after which a failed prepare is forgotten. While a pod needs the claim, the kubelet retries within 90 s."""
-
-
-@dataclass(frozen=True, slots=True)
-class _FailedPrepare:
-    claim: ClaimRef
-    consumers: tuple[Consumer, ...]
-    """The pods for which the claim is reserved; empty if the claim could not be read."""
-    reason: str
-    at: float
-    """The monotonic time of the failure."""
-
 
 class ClaimProblems:
-    """Lists the current problems of claims and pods.
-
-    A failed prepare leaves no ledger row, so it is remembered here until the kubelet succeeds or gives the claim up.
-    """
+    """Lists the current problems of claims and pods."""
 
     def __init__(self, engine: Engine) -> None:
         self.engine = engine
         self._context = engine.context
         self._workers = engine.workers
-        self._failed: dict[str, _FailedPrepare] = {}
-        """The last failed prepare of each claim, by its UID."""
-
-    def prepare_ended(self, ref: ClaimRef, claim: Claim | None, failure: Failure | None) -> None:
-        """Record the result. ``claim`` is None if it could not be read."""
-        if failure is None:
-            self._failed.pop(ref.uid, None)
-        # A claim that was deleted or replaced is not a problem, because its pod is going away too.
-        elif not isinstance(failure.error, ClaimNotFound | ClaimReplaced):
-            self._prepare_failed(ref, claim, failure.reason)
-
-    def _prepare_failed(self, ref: ClaimRef, claim: Claim | None, reason: str) -> None:
-        consumers = claim.reserved_for if claim else ()
-        self._failed = self._recent()  # forgets old failures
-        self._failed[ref.uid] = _FailedPrepare(ref, consumers, reason, at=self._context.clock.monotonic())
-
-    def unprepare_started(self, ref: ClaimRef) -> None:
-        """Forget the claim."""
-        self._failed.pop(ref.uid, None)
 
     def current(self) -> list[ReportedProblem]:
         """Return the problems."""
@@ -73,17 +35,13 @@ class ClaimProblems:
         running = self._context.sandboxes.running
         waiting = self.engine.sandboxes.waiting()
         pods = {running[sandbox_id].sandbox.pod_uid for sandbox_id in waiting if sandbox_id in running}
-        for uid, failed in self._recent().items():
+        for uid, failed in self.engine.claims.failed.recent().items():
             # If the claim's pods are not known, the claim counts as one pod.
             pods.update([consumer.uid for consumer in failed.consumers] or [uid])
         return len(pods)
 
-    def _recent(self) -> dict[str, _FailedPrepare]:
-        oldest = self._context.clock.monotonic() - FAILURE_LIFETIME
-        return {uid: failed for uid, failed in self._failed.items() if failed.at > oldest}
-
     def _of_claims(self) -> Iterator[ReportedProblem]:
-        for failed in self._recent().values():
+        for failed in self.engine.claims.failed.recent().values():
             pods = some([consumer.name for consumer in failed.consumers])
             of_pods = f" of {pods}" if pods else ""
             yield ReportedProblem(

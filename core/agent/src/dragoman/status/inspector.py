@@ -93,8 +93,6 @@ class Inspector:
     nri: NriPlugin
     handover: HandoverState
     engine: CurrentEngine
-    claim_tracker: Callable[[], ClaimProblems]
-    """Raises ``Unavailable``, as ``engine`` does."""
     reported: ReportedProblems
     polled_problems: Callable[[], Iterable[ReportedProblem]]
     """Returns the problems of the parts that do not report theirs."""
@@ -227,7 +225,7 @@ class Inspector:
     def claim_problems(self) -> list[ReportedProblem]:
         """Return what is wrong with claims. Raises ``Unavailable`` if the agent is not active."""
         engine = self.engine()
-        others = self.isolation.call(self.claim_tracker().current) or ()
+        others = self.isolation.call(ClaimProblems(engine).current) or ()
         return [*diagnosis.claim_problems(failures(self.ledger, engine.problems())), *others]
 
     def _readiness_problems(self) -> Iterator[ReportedProblem]:

@@ -18,7 +18,7 @@ from dataclasses import replace
 from loguru import logger
 
 from dragoman.model.allocations.plan import key_of
-from dragoman.model.allocations.rebuild import Node, rebuild_claim
+from dragoman.model.allocations.rebuild import rebuild_claim
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.claims.claim import Claim
 from dragoman.model.claims.sandboxes import Sandbox
@@ -89,9 +89,7 @@ class RowCorrector:
     async def _is_outdated(self, claim: Claim) -> bool:
         """Return whether the claim's status, or a link in one of its pods, contradicts the ledger."""
         context, ledger = self._context, self._ledger
-        node = Node(
-            driver=context.driver, pool=context.pool, boot_id=ledger.boot_id, find=context.find, kind=context.kind
-        )
+        node = context.node_for_rebuild()
         # The rows that a rebuild would derive from the claim's status.
         reported = [device.row for device in rebuild_claim(claim, node).devices]
         rows = ledger.of_claim(claim.uid)

@@ -5,6 +5,7 @@ import asyncio
 from loguru import logger
 
 from dragoman.kube.claims.node_claims import NodeClaimReader
+from dragoman.model.claims.claim import Claim
 from dragoman.plugins.hooks.addresses import AddressHooks
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.engine import CurrentEngine
@@ -19,7 +20,8 @@ from dragoman_kit.reports import ReportedProblem
 class LedgerCheckRunner:
     """Connects the ledger check to the agent's life cycle.
 
-    The agent calls ``begin`` when it has recovered, ``run`` once it serves, and ``end`` when it turns passive.
+    The agent calls ``begin`` when it has recovered, ``run`` once it serves, ``end`` when it turns passive, and ``drop``
+    when it closes the ledger.
     """
 
     def __init__(self, engine: CurrentEngine, addresses: AddressHooks, claims: NodeClaimReader) -> None:
@@ -27,15 +29,23 @@ class LedgerCheckRunner:
         self._addresses = addresses
         self._claims = claims
         self._check: LedgerCheck | None = None
+        self._is_active = False
         # While this is None, the providers' list of addresses in use counts as incomplete. The check sets it.
         addresses.unrecorded = None
 
     def begin(self) -> None:
         """Make prepares wait for a new check."""
-        engine = self._engine()
-        self._check = LedgerCheck(engine, self._claims.of_node, read_addresses)
-        engine.claims.before_prepare = self._check.before_prepare
-        engine.claims.holders.is_ledger_checked = self._check.is_done
+        self._check = LedgerCheck(self._engine(), self._claims.of_node, read_addresses)
+        self._is_active = True
+
+    async def before_prepare(self, claim: Claim) -> None:
+        """Wait for the engine's latest check, if the claim depends on it. Raises ``Unavailable``."""
+        if self._check:
+            await self._check.before_prepare(claim)
+
+    def is_done(self) -> bool:
+        """Return false while the engine's latest check has not finished."""
+        return self._check is None or self._check.is_done()
 
     async def run(self) -> None:
         """Compare the ledger with claims and pods, delete stray copies of links, and read missing DeviceClasses."""
@@ -45,13 +55,17 @@ class LedgerCheckRunner:
             await check.retry_device_classes()
 
     def end(self) -> None:
-        """Forget the result, because another agent may change the node."""
-        self._check = None
+        """Withdraw the result, because another agent may change the node."""
+        self._is_active = False
         self._addresses.unrecorded = None
+
+    def drop(self) -> None:
+        """Forget the check with its engine."""
+        self._check = None
 
     def problem(self) -> ReportedProblem | None:
         """Return the running pods whose devices could not be restored."""
-        return self._check.problem() if self._check else None
+        return self._check.problem() if self._check and self._is_active else None
 
 
 async def _delete_copies(context: EngineContext) -> None:

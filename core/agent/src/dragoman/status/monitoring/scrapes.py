@@ -10,6 +10,7 @@ from functools import partial
 from dragoman.aio.clock import Clock
 from dragoman.kube.client.rest import KubeClient
 from dragoman.model.errors import Unavailable
+from dragoman.status.claim_problems import ClaimProblems
 from dragoman.status.inspector import Inspector
 from dragoman.status.monitoring.listeners import Listeners
 from dragoman.status.monitoring.metrics import AgentMetrics, Snapshot
@@ -42,7 +43,7 @@ class Monitoring:
         inspector = self._inspector
         live, state = inspector.live, inspector.state()
         ledger = inspector.ledger if state.active else None
-        pods_waiting = inspector.isolation.call(inspector.claim_tracker().pods_waiting) if state.active else 0
+        pods_waiting = inspector.isolation.call(ClaimProblems(inspector.engine()).pods_waiting) if state.active else 0
         held_devices = self._held_devices()
         # A plugin's access to the cluster is open from its start to its stop, and so shows whether it runs.
         plugin_metrics = [
