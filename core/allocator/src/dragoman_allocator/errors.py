@@ -2,6 +2,8 @@
 
 from dataclasses import dataclass
 
+from dragoman_allocator.phrases import Phrase, claim_name_mention, joined
+
 
 @dataclass(frozen=True, slots=True)
 class Reason:
@@ -18,9 +20,15 @@ class Reason:
 
     def about(self, claim: str | None) -> str:
         """Return the reason as a sentence for a report about ``claim``. The sentence does not repeat that name."""
-        named = f"claim {self.claim}" if self.claim not in (None, claim) else ""
-        subject = ", ".join(filter(None, (named, self.part)))
-        return f"{subject}: {self.text}" if subject else self.text
+        return str(self.phrase(claim))
+
+    def phrase(self, claim: str | None = None) -> str:
+        """Return the same as ``about``, with its mentions."""
+        named = (
+            Phrase("claim ", claim_name_mention(self.claim)) if self.claim is not None and self.claim != claim else ""
+        )
+        subject = joined(", ", filter(None, (named, self.part)))
+        return Phrase(subject, ": ", self.text) if subject else self.text
 
 
 class AllocatorError(Exception):

@@ -10,6 +10,7 @@ from plugins.explain.tests.cluster_folder import (
     claim,
     device,
     device_class,
+    metadata,
     node,
     pod,
     request,
@@ -85,6 +86,58 @@ def test_replicas_get_the_answers_that_each_would_get_from_its_own_trial(tmp_pat
         answers.append(result.stdout)
     assert answers[0] == answers[1]
     assert "claim web-11-a is special" in answers[0]
+
+
+def selecting(expression):
+    return {"selectors": [{"cel": {"expression": expression}}]}
+
+
+SAME_PORT = [{"matchAttribute": f"{DRIVER}/port"}]
+NAMED_IN = {
+    "a conflict of two claims": [{"requests": [request(count=2)]}, {"requests": [request()]}],
+    "the remedy for a constraint": [{"requests": [request(count=2)], "constraints": SAME_PORT}],
+    "the error of a selector": [{"requests": [request(**selecting(f'device.attributes["{DRIVER}"].prot == 1'))]}],
+    "a rejecting selector": [{"requests": [request(**selecting(f'device.attributes["{DRIVER}"].port == 9'))]}],
+}
+
+
+def stuck_replicas(claim_specs, *, priority_step):
+    """Two nodes with a device for each of two ports, and three pods with a claim for each spec."""
+    yield device_class()
+    for name in ("node-a", "node-b"):
+        ports = [device(f"d{port}", attributes={"port": {"int": port}}) for port in (1, 2)]
+        yield slice_(*ports, name=name, of=name, pool={"name": name, "generation": 1, "resourceSliceCount": 1})
+    for number in range(3):
+        name = f"web-{number}"
+        specs = dict(zip(("a", "b"), claim_specs, strict=False))
+        uses = [{"name": use, "resourceClaimTemplateName": "t"} for use in specs]
+        status = {"resourceClaimStatuses": [{"name": use, "resourceClaimName": f"{name}-{use}"} for use in specs]}
+        yield pod(name, *uses, priority=9 - priority_step * number) | {"status": status}
+
+        owner = {"apiVersion": "v1", "kind": "Pod", "name": name, "uid": f"uid-{name}", "controller": True}
+        for use, devices in specs.items():
+            yield claim(metadata=metadata(f"{name}-{use}", ownerReferences=[owner]), spec={"devices": devices})
+
+
+@pytest.mark.parametrize("options", [(), ("--details",), ("-o", "json")], ids=" ".join)
+@pytest.mark.parametrize("case", NAMED_IN)
+def test_a_shared_answer_names_the_claims_of_each_replica(tmp_path, case, options):
+    # Pods of different priorities share no work.
+    shared, separate = (
+        run("-f", save(tmp_path / "dump.yaml", *stuck_replicas(NAMED_IN[case], priority_step=step)), *options)
+        for step in (0, 1)
+    )
+    assert (shared.exit_code, shared.stdout) == (3, separate.stdout)
+
+
+def test_nodes_whose_reasons_differ_only_in_their_pools_are_summed_up(tmp_path):
+    # The first node is shown in detail. The pools of the others lack a slice.
+    slice_counts = {"node-a": 1, "node-b": 2, "node-c": 2}
+    pools = [{"name": name, "generation": 1, "resourceSliceCount": count} for name, count in slice_counts.items()]
+    slices = [slice_(device("d1"), name=pool["name"], of=pool["name"], pool=pool) for pool in pools]
+    result = run("-f", save(tmp_path / "dump.yaml", device_class(), claim(), *slices), "--nodes", "1")
+    (summary,) = [line for line in result.stdout.splitlines() if line.startswith("  nodes node-b")]
+    assert f"pool {DRIVER}/<node> is incomplete" in summary
 
 
 def running_replicas(tmp_path):

@@ -13,6 +13,9 @@ from dragoman_allocator.allocation.devices import DeviceRecord
 from dragoman_allocator.cel import CompileError, Environment, EvaluationError
 from dragoman_allocator.errors import AllocationFailed, InvalidInput
 from dragoman_allocator.objects import Attribute
+from dragoman_allocator.phrases import (
+    Phrase,
+)
 
 type Scalar = tuple[str, int | bool | str]
 type ValueSet = tuple[str, frozenset[int | bool | str]]
@@ -102,7 +105,7 @@ class DerivedTable:
             return program.derive(device.id[0], device.spec)
         except EvaluationError as problem:
             raise AllocationFailed(
-                f"evaluate derived attribute {name} on device {device.path} failed: {problem}"
+                Phrase(f"evaluate derived attribute {name} on device ", device.path, f" failed: {problem}")
             ) from problem
 
 
@@ -125,7 +128,7 @@ def _checked(attribute: Attribute, name: str, device: DeviceRecord, *, lists: bo
             if kind == "version":
                 elements = frozenset(_without_build_metadata(str(version)) for version in elements)
             return (kind, elements) if lists else (kind, next(iter(elements)))
-    raise AllocationFailed(f"device {device.path}: unsupported attribute value for {name}")
+    raise AllocationFailed(Phrase("device ", device.path, f": unsupported attribute value for {name}"))
 
 
 def _without_build_metadata(version: str) -> str:

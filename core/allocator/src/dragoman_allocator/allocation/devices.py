@@ -15,6 +15,9 @@ from dragoman_allocator.allocation.rules import Rules
 from dragoman_allocator.allocation.taints import blocking, rules_for
 from dragoman_allocator.allocation.use import AllocatedState
 from dragoman_allocator.objects import Device, DeviceTaintRule, ResourceSlice
+from dragoman_allocator.phrases import (
+    path,
+)
 from dragoman_allocator.quantity import parse
 
 type Consumption = tuple[tuple[str, str, int], ...]
@@ -71,7 +74,7 @@ class DeviceRecord:
     @property
     def path(self) -> str:
         """The device as errors name it: ``driver/pool/device``."""
-        return "/".join(self.id)
+        return path(*self.id)
 
     def settle(self, sign: int) -> None:
         """Notify the ledgers that the device was allocated (1) or released (-1)."""

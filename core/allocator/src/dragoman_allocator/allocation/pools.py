@@ -23,6 +23,10 @@ from dragoman_allocator.allocation.node_match import node_matches
 from dragoman_allocator.allocation.rules import Rules
 from dragoman_allocator.errors import AllocationFailed, InvalidInput
 from dragoman_allocator.objects import CounterSet, Node
+from dragoman_allocator.phrases import (
+    Phrase,
+    path,
+)
 from dragoman_allocator.quantity import parse
 
 type PoolId = tuple[str, str]
@@ -188,7 +192,8 @@ class PoolBuilder:
             try:
                 self._ledgers[key] = CounterLedger(sets, devices)
             except InvalidInput as problem:
-                raise AllocationFailed(f"counters of pool {'/'.join(slices[0].pool_id)}: {problem}") from problem
+                text = Phrase("counters of pool ", path(*slices[0].pool_id), f": {problem}")
+                raise AllocationFailed(text) from problem
         return self._ledgers[key]
 
 

@@ -38,6 +38,10 @@ from dragoman_allocator.objects import (
     RawQuantity,
     ResourceClaim,
 )
+from dragoman_allocator.phrases import (
+    Phrase,
+    path,
+)
 from dragoman_allocator.quantity import parse
 
 type Request = ExactRequest | DeviceSubRequest
@@ -233,9 +237,9 @@ class Preparation:
         """Collect every matching device for a request with ``allocationMode: All``. All pools must be usable."""
         for pool in self._view.pools:
             if pool.condition is not Condition.USABLE:
-                problem = f"resource pool {'/'.join(pool.id)} is {pool.condition.value}"
+                problem = Phrase("resource pool ", path(*pool.id), f" is {pool.condition.value}")
                 error = FailedOnNode if self._rules.since_1_38 else AllocationFailed
-                raise error(f"asks for all devices, but {problem}", *target.where)
+                raise error(Phrase("asks for all devices, but ", problem), *target.where)
 
             for device in pool.devices:
                 # The verdict is the check that the device fails, or else the capacity that the target would take.
@@ -292,7 +296,7 @@ def _located(lookup: AttributeLookup, where: tuple[str, str], device: DeviceReco
     try:
         return lookup(device)
     except AllocationFailed as error:
-        raise AllocationFailed(str(error), *where) from error
+        raise AllocationFailed(error.reason.phrase(), *where) from error
 
 
 def _expressions(selectors: list[DeviceSelector] | None) -> Expressions:

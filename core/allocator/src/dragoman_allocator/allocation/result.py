@@ -30,6 +30,10 @@ from dragoman_allocator.objects import (
     NodeSelectorTerm,
     ResourceClaim,
 )
+from dragoman_allocator.phrases import (
+    Phrase,
+    claim_name_mention,
+)
 
 type ShareIds = Callable[[], str]
 """Returns a new share ID, a lower-case UUID."""
@@ -46,7 +50,8 @@ def build(claim: ResourceClaim, solution: Solution, node: Node, rules: Rules, id
     try:
         selector = _node_selector([choice.device for choice in solution.choices], node.metadata.name, rules)
     except InvalidInput as problem:
-        raise AllocationFailed(f"create NodeSelector for claim {claim.metadata.name}: {problem}") from problem
+        text = Phrase("create NodeSelector for claim ", claim_name_mention(claim.metadata.name), f": {problem}")
+        raise AllocationFailed(text) from problem
     config = allocation_config(claim, solution.targets, rules)
     return AllocationResult(
         devices=AllocationDevices(results=results or None, config=config or None), node_selector=selector

@@ -42,6 +42,9 @@ from dragoman_allocator.allocation.taints import untolerated
 from dragoman_allocator.allocation.target import ClaimPlan, RequestPlan, Target
 from dragoman_allocator.errors import AllocationFailed, TooManySteps
 from dragoman_allocator.objects import Node
+from dragoman_allocator.phrases import (
+    Phrase,
+)
 
 _NODE_OPERATIONS = "DRAOptionalNodeOperations"
 _STEPS_BETWEEN_POLLS = 2000
@@ -406,9 +409,8 @@ class Search:
         target.report(device.id, failed)
         # As upstream does, treat a violated constraint as an error here, and not as a reason to backtrack.
         if failed is Check.CONSTRAINT:
-            raise AllocationFailed(
-                f"cannot add device {device.path} because a claim constraint would not be satisfied", *target.where
-            )
+            text = Phrase("cannot add device ", device.path, " because a claim constraint would not be satisfied")
+            raise AllocationFailed(text, *target.where)
         return False
 
     def _solutions(self) -> list[Solution]:

@@ -12,6 +12,9 @@ from dragoman_allocator.cel import CompileError, Environment, EvaluationError, P
 from dragoman_allocator.cel.errors import NoSuchKey
 from dragoman_allocator.errors import AllocatorError
 from dragoman_allocator.objects import Device
+from dragoman_allocator.phrases import (
+    Phrase,
+)
 
 _MISSING_KEY_HINT = (
     ". consider using CEL optional chaining (.? followed by orValue())"
@@ -29,6 +32,7 @@ class SelectorFailed(AllocatorError):
     def __init__(self, text: str, *, of_class: bool) -> None:
         """``of_class`` is true if the selector belongs to the class, and false if it belongs to the request."""
         super().__init__(text)
+        self.text = text
         self.of_class = of_class
 
 
@@ -89,7 +93,7 @@ class Chain:
                 raise SelectorFailed(f"selector #{index}: CEL compile error: {problem}", of_class=of_class) from problem
             except EvaluationError as problem:
                 hint = _MISSING_KEY_HINT if isinstance(problem, NoSuchKey) else ""
-                text = f"selector #{index} on device {device.path}: CEL runtime error: {problem}{hint}"
+                text = Phrase(f"selector #{index} on device ", device.path, f": CEL runtime error: {problem}{hint}")
                 raise SelectorFailed(text, of_class=of_class) from problem
         return None
 

@@ -16,6 +16,7 @@ from dragoman_allocator.allocation.selectors import Chain, SelectorFailed
 from dragoman_allocator.allocation.wanted import Wanted
 from dragoman_allocator.errors import AllocationFailed, InvalidInput
 from dragoman_allocator.objects import Node
+from dragoman_allocator.phrases import Phrase
 
 type Member = tuple[DeviceRecord, Pool, Amounts | None]
 """A candidate: a device, its pool, and what the request takes of it (None if the device is not yet examined)."""
@@ -57,8 +58,8 @@ class NodeView:
             rejection = wanted.chain.first_false(device)
         except SelectorFailed as problem:
             if problem.of_class:
-                raise AllocationFailed(str(problem), part=f"class {wanted.class_name}") from problem
-            raise AllocationFailed(str(problem), wanted.claim_name) from problem
+                raise AllocationFailed(problem.text, part=f"class {wanted.class_name}") from problem
+            raise AllocationFailed(problem.text, wanted.claim_name) from problem
         if rejection is not None:
             by_class_selector, _ = rejection
             return Check.CLASS_SELECTOR if by_class_selector else Check.REQUEST_SELECTOR
@@ -81,7 +82,8 @@ class NodeView:
             amounts = wanted.demand.on(device)
         except InvalidInput as problem:
             name = device.spec.name if wanted.takes_all else device.path
-            raise AllocationFailed(f"checking capacity for device {name}: {problem}", *wanted.where) from problem
+            text = Phrase("checking capacity for device ", name, f": {problem}")
+            raise AllocationFailed(text, *wanted.where) from problem
         return Check.CAPACITY_UNFIT if amounts is None else amounts
 
 

@@ -33,7 +33,7 @@ def answer(line: Line) -> JsonObject:
         problem = "filter operation aborted: context deadline exceeded"
         return {"results": None, "error": problem, "errorOnNode": False, "reasons": reasons.to_json(outcome)}
     if outcome.error is not None:
-        failure = {"error": outcome.error, "errorOnNode": not outcome.everywhere}
+        failure = {"error": str(outcome.error), "errorOnNode": not outcome.everywhere}
         return {"results": None, **failure, "reasons": reasons.to_json(outcome)}
     if outcome.results is None:
         return {"results": None, "steps": outcome.steps, "reasons": reasons.to_json(outcome)}

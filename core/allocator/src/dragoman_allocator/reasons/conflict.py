@@ -16,6 +16,9 @@ from dragoman_allocator.allocation import Check, DeviceId
 from dragoman_allocator.allocation.rules import RESULTS_LIMIT
 from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.objects import DeviceConstraint, DeviceRequest, ResourceClaim
+from dragoman_allocator.phrases import (
+    joined,
+)
 from dragoman_allocator.reasons import words
 from dragoman_allocator.reasons.model import Conflict, ConstraintName, RequestName, RequestReasons
 from dragoman_allocator.reasons.trials import Part, Trials, Verdict, reduced
@@ -120,7 +123,7 @@ def describe(core: Core, surveyed: Sequence[RequestReasons], refusals: Refusals,
         text = words.unsatisfied(names, constraints)
     elif len(names) == 1 and all(request.missing or request.error for request in reasons):
         shortfalls = tuple(reasons)
-        text = "; ".join(map(words.shortfall, shortfalls))
+        text = joined("; ", map(words.shortfall, shortfalls))
     else:
         # A device that is shared, or taken for admin access, may serve several requests.
         shares_devices = core.administers() or any(map(values.shareable, reasons))

@@ -1,24 +1,35 @@
 """Convert ``NodeReasons``, the explanation of why claims do not fit on a node, to plain JSON values for programs."""
 
+from collections.abc import Callable
+
 from dragoman_allocator.allocation import Check
 from dragoman_allocator.objects.meta import JsonObject
+from dragoman_allocator.phrases import (
+    Phrase,
+    claim_name_mention,
+)
 from dragoman_allocator.reasons import words
-from dragoman_allocator.reasons.model import Conflict, DeviceReasons, NodeReasons, RequestReasons
+from dragoman_allocator.reasons.model import Conflict, DeviceReasons, NodeReasons, Remedy, RequestReasons
+
+type _Text = Callable[[str], str]
 
 
-def to_json(reasons: NodeReasons) -> JsonObject:
-    """Return the reasons as JSON, without the allocation results. Empty top-level fields are left out."""
+def to_json(reasons: NodeReasons, text: _Text = str) -> JsonObject:
+    """Return the reasons as JSON, without the allocation results. Empty top-level fields are left out.
+
+    ``text`` converts each string that may be a ``Phrase``: the sentences, and the names of the claims.
+    """
     members = {
-        "text": words.summary(reasons),
-        "error": reasons.error,
+        "text": text(words.summary(reasons)),
+        "error": reasons.error and text(reasons.error),
         "undecided": reasons.undecided,
-        "requests": [_request(request) for request in reasons.requests],
+        "requests": [_request(request, text) for request in reasons.requests],
         "pools": [
-            {"driver": pool.driver, "pool": pool.pool, "fault": pool.fault.value, "text": pool.text}
+            {"driver": pool.driver, "pool": pool.pool, "fault": pool.fault.value, "text": text(pool.text)}
             for pool in reasons.pools
         ],
-        "conflict": _conflict(reasons.conflict) if reasons.conflict is not None else None,
-        "remedies": [{"kind": remedy.kind, "text": remedy.text, **remedy.data} for remedy in reasons.remedies],
+        "conflict": _conflict(reasons.conflict, text) if reasons.conflict is not None else None,
+        "remedies": [_remedy(remedy, text) for remedy in reasons.remedies],
     }
     return {name: value for name, value in members.items() if value}
 
@@ -28,9 +39,18 @@ def word(check: Check) -> str:
     return check.name.title().replace("_", "")
 
 
-def _request(request: RequestReasons) -> JsonObject:
+def _claim(name: str, text: _Text) -> str:
+    return text(Phrase(claim_name_mention(name)))
+
+
+def _remedy(remedy: Remedy, text: _Text) -> JsonObject:
+    members = {"kind": remedy.kind, "text": text(remedy.text), **remedy.data}
+    return {**members, "claim": _claim(members["claim"], text)} if "claim" in members else members
+
+
+def _request(request: RequestReasons, text: _Text) -> JsonObject:
     members = {
-        "claim": request.claim,
+        "claim": _claim(request.claim, text),
         "request": request.request,
         "deviceClassName": request.device_class,
         "wanted": "All" if request.wanted is None else request.wanted,
@@ -39,7 +59,7 @@ def _request(request: RequestReasons) -> JsonObject:
         "tally": {word(check): number for check, number in request.tally.items()},
         "devices": [_device(device) for device in request.devices],
     }
-    return members if request.error is None else {**members, "error": request.error}
+    return members if request.error is None else {**members, "error": text(request.error)}
 
 
 def _device(device: DeviceReasons) -> JsonObject:
@@ -54,13 +74,15 @@ def _device(device: DeviceReasons) -> JsonObject:
     return members
 
 
-def _conflict(conflict: Conflict) -> JsonObject:
+def _conflict(conflict: Conflict, text: _Text) -> JsonObject:
     return {
-        "text": conflict.text,
-        "requests": [{"claim": request.claim, "request": request.request} for request in conflict.requests],
+        "text": text(conflict.text),
+        "requests": [
+            {"claim": _claim(request.claim, text), "request": request.request} for request in conflict.requests
+        ],
         "constraints": [
             {
-                "claim": constraint.claim,
+                "claim": _claim(constraint.claim, text),
                 "index": constraint.index,
                 constraint.kind: constraint.attribute,
                 "values": {name: list(values) for name, values in constraint.values.items()},

@@ -92,10 +92,10 @@ class Explainer:
             reasons = replace(reasons, undecided=True, steps=given_up.steps)
             return self._with_findings(reasons, claims, node)
         except FailedOnNode as failure:  # an error that rules out only this node
-            reasons = replace(reasons, error=str(failure), failure=failure.reason)
+            reasons = replace(reasons, error=failure.reason.phrase(), failure=failure.reason)
             return self._with_conflict(reasons, claims, node, remedies=remedies)
         except AllocationFailed as failure:  # an error that aborts scheduling on every node
-            reasons = replace(reasons, error=str(failure), failure=failure.reason, everywhere=True)
+            reasons = replace(reasons, error=failure.reason.phrase(), failure=failure.reason, everywhere=True)
             return self._with_findings(reasons, claims, node)
 
         reasons = replace(reasons, results=outcome.results, steps=outcome.steps)

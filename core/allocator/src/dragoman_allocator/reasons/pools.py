@@ -11,6 +11,10 @@ from dragoman_allocator.allocation.node_match import node_matches
 from dragoman_allocator.allocation.pools import Condition, Pool, PoolId
 from dragoman_allocator.errors import InvalidInput
 from dragoman_allocator.objects import Device, Node, ResourceSlice, SliceSpec
+from dragoman_allocator.phrases import (
+    Phrase,
+    path,
+)
 from dragoman_allocator.reasons.facts import Facts
 from dragoman_allocator.reasons.model import Fault, PoolFault
 
@@ -28,7 +32,7 @@ def faults(facts: Facts, node: Node, pools: Sequence[Pool]) -> list[PoolFault]:
 def _fault(facts: Facts, node: Node, pool_id: PoolId, pool: Pool | None) -> Iterator[PoolFault]:
     """Yield what is wrong with one pool, if anything. ``pool`` is None if the allocator left it out."""
     driver, name = pool_id
-    where = f"pool {driver}/{name}"
+    where = Phrase("pool ", path(driver, name))
     if pool is None:
         slices = facts.slices[pool_id]
         newest = max(resource_slice.spec.pool.generation for resource_slice in slices)
@@ -36,16 +40,14 @@ def _fault(facts: Facts, node: Node, pool_id: PoolId, pool: Pool | None) -> Iter
             resource_slice.spec.pool.generation for resource_slice in slices if _reaches(resource_slice, node)
         ]
         if generations_here and max(generations_here) < newest:
-            text = (
-                f"{where} is obsolete here: this node's slices have generation {max(generations_here)},"
-                f" the pool is at {newest}"
-            )
+            why = f"this node's slices have generation {max(generations_here)}, the pool is at {newest}"
+            text = Phrase(where, f" is obsolete here: {why}")
             yield PoolFault(driver=driver, pool=name, fault=Fault.OBSOLETE, text=text)
     elif pool.condition is Condition.INCOMPLETE:
-        text = f"{where} is incomplete: {_counted(facts, node, pool_id)}"
+        text = Phrase(where, f" is incomplete: {_counted(facts, node, pool_id)}")
         yield PoolFault(driver=driver, pool=name, fault=Fault.INCOMPLETE, text=text)
     elif pool.condition is Condition.INVALID:
-        text = f"{where} is invalid: {pool.reason}"
+        text = Phrase(where, f" is invalid: {pool.reason}")
         yield PoolFault(driver=driver, pool=name, fault=Fault.INVALID, text=text)
 
 

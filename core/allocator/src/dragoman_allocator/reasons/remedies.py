@@ -19,6 +19,10 @@ from dragoman_allocator.objects import (
     ExactRequest,
     ResourceClaim,
 )
+from dragoman_allocator.phrases import (
+    Phrase,
+    claim_name_mention,
+)
 from dragoman_allocator.reasons.model import Conflict, Finding, Remedy, RequestReasons
 from dragoman_allocator.reasons.trials import Trials, Verdict
 
@@ -84,7 +88,7 @@ class Remedies:
                 _without_constraint(claim, constraint.index) if _name(claim) == constraint.claim else claim
                 for claim in self._claims
             ]
-            text = f"leave out constraint #{constraint.index} of claim {constraint.claim}"
+            text = Phrase(f"leave out constraint #{constraint.index} of claim ", claim_name_mention(constraint.claim))
             data = {"claim": constraint.claim, "constraint": constraint.index}
             yield _if_fits(self._trials.verdict(changed), Remedy(kind="unbind", text=text, data=data))
 

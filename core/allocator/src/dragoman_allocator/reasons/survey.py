@@ -47,7 +47,7 @@ class Survey:
         try:
             devices.extend(self._devices(_alone(claim, request, name), part, takes_all=takes_all))
         except AllocationFailed as failure:
-            error = str(failure)
+            error = failure.reason.phrase()
 
         fits = sum(not device.findings for device in devices)
         if takes_all:

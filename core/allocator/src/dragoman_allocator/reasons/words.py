@@ -9,6 +9,11 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 
 from dragoman_allocator.allocation import Check, DeviceId
 from dragoman_allocator.allocation.rules import RESULTS_LIMIT
+from dragoman_allocator.phrases import (
+    Phrase,
+    claim_name_mention,
+    joined,
+)
 from dragoman_allocator.reasons.checking import UNWANTED
 from dragoman_allocator.reasons.model import (
     ConstraintName,
@@ -28,7 +33,7 @@ def summary(reasons: NodeReasons) -> str:
     if reasons.everywhere or lacking is None:
         return text
     nearest_device = nearest(lacking)
-    return f"{text}; nearest: {nearest_device}" if nearest_device else text
+    return Phrase(text, f"; nearest: {nearest_device}") if nearest_device else text
 
 
 def gist(reasons: NodeReasons, describe: Callable[[RequestReasons], str] | None = None) -> str:
@@ -41,7 +46,7 @@ def gist(reasons: NodeReasons, describe: Callable[[RequestReasons], str] | None 
         parts = _parts(reasons, describe or shortfall)
     if reasons.undecided:
         parts.append(f"the search was given up after {reasons.steps} steps")
-    return "; ".join(parts) or "the claims do not fit"
+    return joined("; ", parts) or "the claims do not fit"
 
 
 def _parts(reasons: NodeReasons, describe: Callable[[RequestReasons], str]) -> list[str]:
@@ -113,26 +118,28 @@ def nearest(request: RequestReasons) -> str:
 def unsatisfied(requests: Sequence[RequestName], constraints: Sequence[ConstraintName]) -> str:
     """Describe constraints that make requests unsatisfiable."""
     broken = listed([_constraint(constraint) for constraint in constraints])
-    return f"no choice of devices for {_named(requests)} satisfies {broken}"
+    return Phrase("no choice of devices for ", _named(requests), f" satisfies {broken}")
 
 
 def over_limit(requests: Sequence[RequestName], least: int) -> str:
     """Describe a claim that exceeds the limit on devices."""
     verb = "take" if len(requests) > 1 else "takes"
-    return f"{_named(requests)} {verb} at least {least} devices, more than the {RESULTS_LIMIT} that a claim can hold"
+    too_many = f"at least {least} devices, more than the {RESULTS_LIMIT} that a claim can hold"
+    return Phrase(_named(requests), f" {verb} {too_many}")
 
 
 def scarce(requests: Sequence[RequestName], wanted: int, fitting: Collection[DeviceId]) -> str:
     """Describe requests that together need more devices than match them."""
-    return f"{_named(requests)} want {count(wanted, 'device')} together, only {len(fitting)} fit: {_devices(fitting)}"
+    only = f"only {len(fitting)} fit: {_devices(fitting)}"
+    return Phrase(_named(requests), f" want {count(wanted, 'device')} together, {only}")
 
 
 def clash(requests: Sequence[RequestName], refused: Mapping[Check, int]) -> str:
     """Describe requests that fit separately but not together, and why devices were rejected."""
     why = f": {tallied(refused)}" if refused else ""
     if len(requests) == 1:
-        return f"the devices of {_named(requests)} cannot be had together, though they fit one by one{why}"
-    return f"{_named(requests)} cannot be had together, though devices fit one by one{why}"
+        return Phrase("the devices of ", _named(requests), f" cannot be had together, though they fit one by one{why}")
+    return Phrase(_named(requests), f" cannot be had together, though devices fit one by one{why}")
 
 
 def count(number: int, what: str) -> str:
@@ -142,7 +149,7 @@ def count(number: int, what: str) -> str:
 
 def listed(names: Sequence[str]) -> str:
     """Join names as a sentence does."""
-    return " and ".join(filter(None, (", ".join(names[:-1]), names[-1])))
+    return joined(" and ", filter(None, (joined(", ", names[:-1]), names[-1])))
 
 
 def _devices(devices: Iterable[DeviceId]) -> str:
@@ -152,13 +159,14 @@ def _devices(devices: Iterable[DeviceId]) -> str:
 
 def _named(requests: Sequence[RequestName]) -> str:
     noun = "requests" if len(requests) > 1 else "request"
-    return f"{noun} {listed([_short(request, requests) for request in requests])}"
+    return Phrase(f"{noun} ", listed([_short(request, requests) for request in requests]))
 
 
 def _short(request: RequestName, beside: Sequence[RequestName]) -> str:
     """Name a request, with its claim only if the requests in ``beside`` belong to several."""
     several_claims = len({other.claim for other in beside}) > 1
-    return f"{request.request} of claim {request.claim}" if several_claims else request.request
+    with_claim = Phrase(f"{request.request} of claim ", claim_name_mention(request.claim))
+    return with_claim if several_claims else request.request
 
 
 def _constraint(constraint: ConstraintName) -> str:

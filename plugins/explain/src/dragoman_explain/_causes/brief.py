@@ -19,19 +19,17 @@ from typing import Final
 from dragoman_allocator.allocation import Check, DeviceId
 from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.errors import Reason
+from dragoman_allocator.phrases import (
+    Mention,
+    Phrase,
+    Titles,
+    with_titles,
+)
 from dragoman_allocator.reasons import DeviceReasons, Finding, Remedy, RequestReasons
 from dragoman_allocator.reasons.survey import parts
 from dragoman_allocator.reasons.words import count, shortfall
 from dragoman_explain._causes.misspellings import Misspelling
-from dragoman_explain._model.phrases import (
-    Mention,
-    Phrase,
-    Titles,
-    device_mention,
-    mentions_any,
-    of_reason,
-    with_titles,
-)
+from dragoman_explain._model.phrases import device_mention, mentions_any, of_reason
 from dragoman_explain._model.report import AllocatedClaim, NodeOutcome, Report, State
 from dragoman_explain._waiting import headlines
 from dragoman_explain._waiting.start_failures import NodeFailure
@@ -135,7 +133,7 @@ def _other_reasons(report: Report, titles: Titles) -> Iterator[str]:
     """
     for reason in _without_echoes(report.blocked):
         if not _is_guard(reason) and not mentions_any(of_reason(reason, None), titles):
-            yield f"also, {_reason(report, reason, titles)}"
+            yield Phrase("also, ", _reason(report, reason, titles))
 
 
 def _reason(report: Report, reason: Reason, titles: Titles) -> str:

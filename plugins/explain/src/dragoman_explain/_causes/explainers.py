@@ -5,9 +5,8 @@ do. Causes come first from the plugins' *explainer* functions, and then from the
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import asdict, dataclass, replace
-from typing import Any
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 
 from dragoman_allocator.decode import to_json
 from dragoman_allocator.objects import ResourceClaim
@@ -21,7 +20,7 @@ from dragoman_explain._causes.node_facts import ClusterFacts
 from dragoman_explain._causes.shared_devices import with_shared_devices
 from dragoman_explain._input.kueue import with_queue
 from dragoman_explain._model.cluster_state import ClusterState
-from dragoman_explain._model.report import Report, State
+from dragoman_explain._model.report import Replica, Report, State
 from dragoman_explain._model.store import GROUP, Key
 from dragoman_hookspecs import Cause, CheckParameters, Explainer, ExplainSubject, Fact, JsonObject, ObjectReader, Origin
 from dragoman_kit.redaction import described
@@ -36,16 +35,16 @@ class _Additions:
     notes: list[str]
     """One for each explainer that has failed."""
 
-    def reworded(self, reword: Callable[[str], str]) -> _Additions:
-        """Return a copy with ``reword`` applied to each text."""
-        records = []
-        for record in self.records:
-            if isinstance(record, Cause | Origin | Fact):
-                texts: dict[str, Any] = {
-                    name: reword(value) for name, value in asdict(record).items() if type(value) is str
-                }
-                records.append(replace(record, **texts))
-        return _Additions(records=records, notes=list(map(reword, self.notes)))
+    def for_original(self, replica: Replica) -> _Additions:
+        """Return a copy in which the origins of a replica's claims have the names that its shared report uses."""
+        names = {own: original for original, own in replica.names.items()}
+        records = [
+            replace(record, name=names.get(record.name, record.name))
+            if isinstance(record, Origin) and record.kind == "ResourceClaim"
+            else record
+            for record in self.records
+        ]
+        return replace(self, records=records)
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,7 +84,7 @@ class Explainers:
             request = self._request(cluster, report, claims, unmatched)
             additions = self._ask_plugins(request)
             if replica:
-                additions = additions.reworded(replica.original_text)
+                additions = additions.for_original(replica)
 
             if original and original[1] == additions:
                 yield replace(original[2], key=report.key, replica=replica)

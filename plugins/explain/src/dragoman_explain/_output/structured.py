@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import asdict, replace
+from functools import cache
 from typing import Any
 
 import msgspec
@@ -10,12 +11,19 @@ from dragoman_allocator import reasons
 from dragoman_allocator.decode import encode, to_json
 from dragoman_allocator.errors import Reason
 from dragoman_allocator.eviction import Cause, Eviction
+from dragoman_allocator.phrases import (
+    Mention,
+    Phrase,
+    Titles,
+    claim_name_mention,
+    with_titles,
+)
 from dragoman_explain._answer import Answer
 from dragoman_explain._input.object_names import short_name
 from dragoman_explain._model.report import AllocatedClaim, NodeOutcome, Rejection, Report
 from dragoman_explain._model.store import Unusable
 from dragoman_explain._output import link_table
-from dragoman_hookspecs import JsonObject
+from dragoman_hookspecs import JsonObject, Origin
 from dragoman_kit.documents import to_yaml
 
 
@@ -36,13 +44,26 @@ def _serialize(answer: Answer, output: str) -> str:
 
 
 def _subjects(reports: Sequence[Report]) -> Iterator[msgspec.Raw]:
-    """Yield the JSON of each report. The nodes, which are most of it, are encoded once for all replicas."""
-    encoded_nodes: dict[int, msgspec.Raw] = {}  # by the ``id`` of the list, which replicas share
+    """Yield the JSON of each report. The nodes, which are most of it, are converted once for all replicas."""
+    nodes: dict[int, list[JsonObject]] = {}  # by the ``id`` of the list, which replicas share
     for report in reports:
-        if id(report.nodes) not in encoded_nodes:
-            encoded_nodes[id(report.nodes)] = msgspec.Raw(encode([_node(node) for node in report.nodes]))
-        body = encode(_report(report, encoded_nodes[id(report.nodes)]))
-        yield msgspec.Raw(report.replica.own_text(body.decode()).encode() if report.replica else body)
+        if id(report.nodes) not in nodes:
+            nodes[id(report.nodes)] = [_node(node) for node in report.nodes]
+        titles = report.replica.titles if report.replica else {}
+        yield msgspec.Raw(_encode(_report(report, nodes[id(report.nodes)]), titles))
+
+
+def _encode(body: JsonObject, titles: Titles) -> bytes:
+    """Encode values that hold phrases. A ``Mention`` stands where a key is one, since the encoder takes any ``str``."""
+
+    @cache  # most nodes have the same sentences
+    def shown(text: Phrase | Mention) -> str:
+        return str(with_titles(Phrase(text), titles))
+
+    def convert(value: object) -> str | msgspec.Raw:
+        return shown(value) if isinstance(value, Phrase | Mention) else msgspec.Raw(encode(value))
+
+    return msgspec.json.encode(body, enc_hook=convert)
 
 
 def _too_deep(answer: Answer, output: str) -> str:
@@ -55,28 +76,37 @@ def _too_deep(answer: Answer, output: str) -> str:
     return "parameters"
 
 
-def _report(report: Report, nodes: msgspec.Raw) -> JsonObject:
+def _report(report: Report, nodes: list[JsonObject]) -> JsonObject:
     key = report.key
     members: JsonObject = {"kind": key.kind, "namespace": key.namespace, "name": key.name}
-    members |= {"state": report.state.value, "text": str(report.text)}
+    members |= {"state": report.state.value, "text": report.text}
     optional: JsonObject = {
         "before": report.before.value if report.before is not None else None,
         "partial": report.partial,
         "blockedBy": [_reason(reason) for reason in report.blocked],
         "causes": [_filled(asdict(cause)) for cause in report.causes],
-        "origins": [{"kind": origin.kind, "name": origin.name, "text": origin.text} for origin in report.origins],
+        "origins": [_origin(origin) for origin in report.origins],
         "facts": [_filled(asdict(fact)) for fact in report.facts],
-        "notes": list(map(str, report.notes)),
+        "notes": list(report.notes),
         "allocated": [_allocated_claim(allocated) for allocated in report.allocated_claims],
         "evictions": [_eviction(eviction) for eviction in report.evictions],
-        "nodes": nodes if report.nodes else None,
+        "nodes": nodes,
         **(link_table.to_json(report.running) if report.running else {}),
     }
     return members | _filled(optional)
 
 
 def _reason(reason: Reason) -> JsonObject:
-    return _filled({"text": str(reason.text), "claim": reason.claim, "part": reason.part})
+    return _filled({"text": reason.text, "claim": reason.claim and _claim(reason.claim), "part": reason.part})
+
+
+def _origin(origin: Origin) -> JsonObject:
+    name = _claim(origin.name) if origin.kind == "ResourceClaim" else origin.name
+    return {"kind": origin.kind, "name": name, "text": origin.text}
+
+
+def _claim(name: str) -> Phrase:
+    return Phrase(claim_name_mention(name))
 
 
 def _allocated_claim(allocated: AllocatedClaim) -> JsonObject:
@@ -110,18 +140,20 @@ def _node(node: NodeOutcome) -> JsonObject:
     stuck = node.reasons is not None and node.reasons.results is None
     optional: JsonObject = {
         "permanent": node.permanent,
-        "notes": list(map(str, node.notes)),
+        "notes": list(node.notes),
         "selectors": [_rejection(rejection) for rejection in node.rejections],
-        "allocations": {name: to_json(allocation) for name, allocation in node.allocations.items()},
-        "nodeAllocatableResourceClaimStatuses": [to_json(charge) for charge in node.charges],
-        "reasons": reasons.to_json(node.reasons) if node.reasons is not None and stuck else None,
+        "allocations": {claim_name_mention(name): to_json(result) for name, result in node.allocations.items()},
+        "nodeAllocatableResourceClaimStatuses": [
+            to_json(charge) | {"resourceClaimName": _claim(charge.resource_claim_name)} for charge in node.charges
+        ],
+        "reasons": reasons.to_json(node.reasons, text=Phrase) if node.reasons is not None and stuck else None,
     }
-    return {"node": node.node, "state": node.state.value, "text": str(node.text)} | _filled(optional)
+    return {"node": node.node, "state": node.state.value, "text": node.text} | _filled(optional)
 
 
 def _rejection(rejection: Rejection) -> JsonObject:
-    shown = ("claim", "request", "selector", "part", "error", "devices", "values")
-    return _filled({name: getattr(rejection, name) for name in shown})
+    shown = ("request", "selector", "part", "error", "devices", "values")
+    return _filled({"claim": _claim(rejection.claim)} | {name: getattr(rejection, name) for name in shown})
 
 
 def _filled(members: dict[str, Any]) -> JsonObject:

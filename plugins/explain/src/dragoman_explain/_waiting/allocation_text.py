@@ -13,8 +13,13 @@ from dragoman_allocator.objects import (
     NodeSelectorRequirement,
     ResourceClaim,
 )
+from dragoman_allocator.phrases import (
+    Phrase,
+    joined,
+    path,
+)
 from dragoman_allocator.reasons.survey import parts
-from dragoman_explain._model.phrases import Phrase, claim_mention
+from dragoman_explain._model.phrases import claim_mention
 from dragoman_explain._model.pods import PodDetails
 from dragoman_kit import titles
 
@@ -65,20 +70,22 @@ def classes_of(claim: ResourceClaim) -> dict[str, str]:
 
 def device_text(result: DeviceResult, device_class: str = "") -> str:
     """Format one allocation result: request, device, share and amounts."""
-    text = f"{result.driver}/{result.pool}/{result.device}"
+    device: str = path(result.driver, result.pool, result.device)
     if device_class and titles.is_generated(result.device) and not result.admin_access:
-        text = titles.device(result.device, device_class)
+        device = titles.device(result.device, device_class)
     is_of_limit = device_class and titles.OF_LIMIT.fullmatch(result.request)
-    text = f"{device_class if is_of_limit else result.request}: {text}"
+    remarks = ""
     if result.consumed_capacity:
-        text += f" ({', '.join(f'{name} {amount}' for name, amount in sorted(result.consumed_capacity.items()))})"
-    return f"{text} (admin access)" if result.admin_access else text
+        remarks += f" ({', '.join(f'{name} {amount}' for name, amount in sorted(result.consumed_capacity.items()))})"
+    if result.admin_access:
+        remarks += " (admin access)"
+    return Phrase(f"{device_class if is_of_limit else result.request}: ", device, remarks)
 
 
 def allocation_text(allocation: AllocationResult, classes: Mapping[str, str]) -> str:
     """Format all results of one allocation. ``classes`` has the class of each request."""
     results = allocation.devices.results or ()
-    return ", ".join(device_text(result, classes.get(result.request, "")) for result in results) or "no devices"
+    return joined(", ", (device_text(result, classes.get(result.request, "")) for result in results)) or "no devices"
 
 
 def _requirement(requirement: NodeSelectorRequirement) -> str:

@@ -2,7 +2,10 @@
 
 from collections.abc import Iterable, Sequence
 
-from dragoman_explain._model.phrases import Phrase, joined
+from dragoman_allocator.phrases import (
+    Phrase,
+    joined,
+)
 from dragoman_explain._model.report import NodeOutcome, State
 
 

@@ -12,11 +12,14 @@ from typing import Final
 
 from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.objects import ResourceClaim
+from dragoman_allocator.phrases import (
+    Phrase,
+)
 from dragoman_allocator.pool_status.consumers import ConsumerState
 from dragoman_allocator.reasons import Remedy
 from dragoman_explain._input.object_names import short_name
 from dragoman_explain._model.cluster_state import ClusterState
-from dragoman_explain._model.phrases import Phrase, claim_mention
+from dragoman_explain._model.phrases import claim_mention
 from dragoman_explain._model.report import Report
 from dragoman_explain._model.store import Key
 
@@ -52,7 +55,7 @@ def notes(cluster: ClusterState, claim: ResourceClaim) -> Iterator[str]:
 def advice(cluster: ClusterState, remedy: Remedy) -> Remedy:
     """Return a remedy of the allocator as the step that has this effect in a cluster."""
     if remedy.kind != "release":  # The allocator's other remedies, such as a toleration, change the claim's spec.
-        return replace(remedy, text=f"{remedy.text} (recreate the claim or template: its spec is immutable)")
+        return replace(remedy, text=Phrase(remedy.text, " (recreate the claim or template: its spec is immutable)"))
 
     name = remedy.data["claim"]
     if name in cluster.planned:

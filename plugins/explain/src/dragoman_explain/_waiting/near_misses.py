@@ -13,6 +13,11 @@ from dragoman_allocator.allocation import Check
 from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.decode import encode, to_json
 from dragoman_allocator.objects import DeviceResult, ResourceClaim
+from dragoman_allocator.phrases import (
+    Phrase,
+    joined,
+    path,
+)
 from dragoman_allocator.reasons import DeviceReasons, NodeReasons, RequestReasons
 from dragoman_allocator.reasons.words import nearest
 from dragoman_explain._model.cluster_state import ClusterState
@@ -35,7 +40,7 @@ def describe(
     main = idle or now
     unsatisfied = _unsatisfied_requests(main)
     fit_failure = FitFailure(reasons=main, assumes_idle=main is not now)
-    cause = f"{_no_match(unsatisfied)}{fit_failure.text()}"
+    cause = Phrase(_no_match(unsatisfied), fit_failure.text())
 
     details: list[str] = []
     holding_claims: dict[str, None] = {}  # an ordered set
@@ -45,7 +50,7 @@ def describe(
         near = (of_class or unfit)[:devices]
         if near:
             details.append(f"nearest to request {request.request}:")
-        details += [f"  {_device(cluster, device)}" for device in near]
+        details += [Phrase("  ", _device(cluster, device)) for device in near]
         holding_claims |= dict.fromkeys(name for device in near for name in _holders(device))
     if main.conflict is not None and not main.conflict.minimal:
         details.append("the conflict may be smaller: the search for it reached its limit")
@@ -68,7 +73,7 @@ def describe(
     return NodeOutcome(
         node=now.node,
         state=State.STUCK,
-        text="; nearest: ".join(filter(None, [cause, nearest_device])),
+        text=joined("; nearest: ", filter(None, [cause, nearest_device])),
         reasons=replace(now, remedies=[holders.advice(cluster, remedy) for remedy in remedies]),
         fit_failure=fit_failure,
         cause=cause,
@@ -129,9 +134,8 @@ def _holders(device: DeviceReasons) -> Iterator[str]:
 
 def _device(cluster: ClusterState, device: DeviceReasons) -> str:
     findings = "; ".join(" ".join(finding.text.split()) for finding in device.ranked)
-    text = f"{'/'.join(device.device)}: {findings}"
     values = ", ".join(dict.fromkeys(_compared_values(cluster, device)))
-    return f"{text} (it has {values})" if values else text
+    return Phrase(path(*device.device), f": {findings}", f" (it has {values})" if values else "")
 
 
 def _compared_values(cluster: ClusterState, device: DeviceReasons) -> Iterator[str]:

@@ -70,7 +70,8 @@ class Replicas:
         """Keep a subject's results, and forget those that it outdates by taking devices."""
         if shape:
             self._fitting[shape] = subject, {node.node: node for node in report.nodes if node.state is State.FITS}
-        if situation and report.state is State.STUCK:
+        is_shareable = not any(node.quotes_scheduler_error for node in report.nodes)
+        if situation and report.state is State.STUCK and is_shareable:
             self._stuck[situation] = report
         if report.state is not State.FITS:
             return
@@ -86,7 +87,7 @@ class Replicas:
 
 
 def _is_generated(cluster: ClusterState, subject: Subject, claim: ResourceClaim) -> bool:
-    """Return whether a claim has a name that was made for this pod, and so cannot be mistaken for another word."""
+    """Return whether a claim has a name that was made for this pod, so that it differs between replicas."""
     if claim.status.allocation is not None:
         return False  # Its name also occurs as the holder of its devices.
     stored = cluster.store.objects.get(Key("ResourceClaim", claim.metadata.namespace, claim.metadata.name))

@@ -11,6 +11,9 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from dragoman_allocator.allocation import Check
+from dragoman_allocator.phrases import (
+    Phrase,
+)
 from dragoman_explain._model.cluster_state import ClusterState
 from dragoman_explain._model.report import NodeOutcome, State
 from dragoman_explain._model.store import PLURALS, Key, Store
@@ -39,8 +42,8 @@ def qualified(cluster: ClusterState, subject: Subject, node: NodeOutcome) -> Nod
 
     # A selector's error (``fatal``) is in doubt too, because it stops the scheduler only if that device is free.
     if node.state is State.FITS or node.fatal or _depends_on_node(cluster, subject, node):
-        outcome = f"fits ({node.text})" if node.state is State.FITS else f"does not fit ({node.cause or node.text})"
-        text = f"by what you may read it {outcome}; that also depends on {' and on '.join(doubts)}"
+        verdict, why = ("fits", node.text) if node.state is State.FITS else ("does not fit", node.cause or node.text)
+        text = Phrase(f"by what you may read it {verdict} (", why, f"); that also depends on {' and on '.join(doubts)}")
         return NodeOutcome(
             node=node.node, state=State.UNDECIDED, text=text, rejections=node.rejections, limited_by_rbac=True
         )

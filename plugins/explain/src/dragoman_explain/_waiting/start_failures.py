@@ -13,7 +13,10 @@ from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.errors import Reason
 from dragoman_allocator.objects import ResourceClaim
 from dragoman_allocator.objects.meta import Condition
-from dragoman_explain._model.phrases import Phrase, device_mention
+from dragoman_allocator.phrases import (
+    Phrase,
+)
+from dragoman_explain._model.phrases import device_mention
 from dragoman_explain._model.pods import ContainerStatus, Detail, Event, PodDetails
 
 _WORDS_IF_FALSE: Final = {"Ready": "is not ready", "NetworkReady": "is not attached"}

@@ -22,12 +22,16 @@ from dragoman_allocator.errors import Reason
 from dragoman_allocator.objects import Metadata, Pod, ResourceClaim
 from dragoman_allocator.objects.meta import OwnerReference
 from dragoman_allocator.objects.pods import PodClaim
+from dragoman_allocator.phrases import (
+    Mention,
+    Phrase,
+)
 from dragoman_allocator.pool_status.consumers import ConsumerState
 from dragoman_allocator.reasons.survey import parts
 from dragoman_allocator.validation.manifests import problems
 from dragoman_allocator.validation.unknown_fields import closest
 from dragoman_explain._model.cluster_state import ADMIN_LABEL, FINISHED, ClusterState
-from dragoman_explain._model.phrases import Mention, Phrase, of_reason
+from dragoman_explain._model.phrases import of_reason
 from dragoman_explain._model.store import CLUSTER, PLURALS, Key
 from dragoman_explain._waiting import bound_pod, start_failures
 from dragoman_hookspecs import JsonObject

@@ -11,6 +11,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Final
 
+from dragoman_allocator.phrases import (
+    Phrase,
+)
 from dragoman_explain._model.cluster_state import ClusterState
 from dragoman_explain._model.report import NodeOutcome, Report, State
 from dragoman_explain._model.store import Key
@@ -51,7 +54,7 @@ def with_timeouts(cluster: ClusterState, report: Report) -> Report:
 
 def _with_cause(report: Report, text: str, slow: Sequence[NodeOutcome]) -> Report:
     cause = Cause(text=text, advice=_way_out([node.node for node in slow]))
-    note = f"on node {slow[0].node}, {slow[0].text}"
+    note = Phrase(f"on node {slow[0].node}, ", slow[0].text)
     return replace(report, causes=[cause, *report.causes], notes=[*report.notes, note])
 
 
