@@ -217,7 +217,7 @@ class _Checker:
             self._unreadable(file, error)
 
     def _unreadable(self, file: manifests.File, error: manifests.Unreadable) -> None:
-        text = str(error.__cause__ or error).removeprefix(file.name).lstrip(", ")
+        text = str(error.__cause__ or error.detail)
         line = error.__cause__.line if isinstance(error.__cause__, DocumentError) else None
         self.results.faults.append(LayeredFault("", text, file.name, line=line))
 
@@ -232,7 +232,7 @@ class _Checker:
 
         # A file that cannot be parsed may be a template. It gets a warning only if it seems to concern Dragoman.
         if contents.error and seems_our_values(file) and not has_variable(file.text):
-            raise manifests.Unreadable(contents.error)
+            raise manifests.Unreadable(contents.error, contents.error_detail)
         if contents.error and (is_wanted or not self._own_kinds.isdisjoint(_KIND.findall(file.text))):
             advice = "if it is a template, pipe in the output of `helm template` with -f -"
             self.results.warnings.append(f"skipped: {contents.error}; {advice}")
