@@ -13,9 +13,7 @@ from dragoman_allocator.allocation.devices import DeviceRecord
 from dragoman_allocator.cel import CompileError, Environment, EvaluationError
 from dragoman_allocator.errors import AllocationFailed, InvalidInput
 from dragoman_allocator.objects import Attribute
-from dragoman_allocator.phrases import (
-    Phrase,
-)
+from dragoman_allocator.phrases import Phrase
 
 type Scalar = tuple[str, int | bool | str]
 type ValueSet = tuple[str, frozenset[int | bool | str]]

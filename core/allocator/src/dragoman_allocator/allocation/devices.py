@@ -15,9 +15,7 @@ from dragoman_allocator.allocation.rules import Rules
 from dragoman_allocator.allocation.taints import blocking, rules_for
 from dragoman_allocator.allocation.use import AllocatedState
 from dragoman_allocator.objects import Device, DeviceTaintRule, ResourceSlice
-from dragoman_allocator.phrases import (
-    path,
-)
+from dragoman_allocator.phrases import path
 from dragoman_allocator.quantity import parse
 
 type Consumption = tuple[tuple[str, str, int], ...]

@@ -23,10 +23,7 @@ from dragoman_allocator.allocation.node_match import node_matches
 from dragoman_allocator.allocation.rules import Rules
 from dragoman_allocator.errors import AllocationFailed, InvalidInput
 from dragoman_allocator.objects import CounterSet, Node
-from dragoman_allocator.phrases import (
-    Phrase,
-    path,
-)
+from dragoman_allocator.phrases import Phrase, path
 from dragoman_allocator.quantity import parse
 
 type PoolId = tuple[str, str]

@@ -38,10 +38,7 @@ from dragoman_allocator.objects import (
     RawQuantity,
     ResourceClaim,
 )
-from dragoman_allocator.phrases import (
-    Phrase,
-    path,
-)
+from dragoman_allocator.phrases import Phrase, path
 from dragoman_allocator.quantity import parse
 
 type Request = ExactRequest | DeviceSubRequest

@@ -30,10 +30,7 @@ from dragoman_allocator.objects import (
     NodeSelectorTerm,
     ResourceClaim,
 )
-from dragoman_allocator.phrases import (
-    Phrase,
-    claim_name_mention,
-)
+from dragoman_allocator.phrases import Phrase, claim_name_mention
 
 type ShareIds = Callable[[], str]
 """Returns a new share ID, a lower-case UUID."""

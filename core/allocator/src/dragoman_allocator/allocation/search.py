@@ -42,9 +42,7 @@ from dragoman_allocator.allocation.taints import untolerated
 from dragoman_allocator.allocation.target import ClaimPlan, RequestPlan, Target
 from dragoman_allocator.errors import AllocationFailed, TooManySteps
 from dragoman_allocator.objects import Node
-from dragoman_allocator.phrases import (
-    Phrase,
-)
+from dragoman_allocator.phrases import Phrase
 
 _NODE_OPERATIONS = "DRAOptionalNodeOperations"
 _STEPS_BETWEEN_POLLS = 2000

@@ -12,9 +12,7 @@ from dragoman_allocator.cel import CompileError, Environment, EvaluationError, P
 from dragoman_allocator.cel.errors import NoSuchKey
 from dragoman_allocator.errors import AllocatorError
 from dragoman_allocator.objects import Device
-from dragoman_allocator.phrases import (
-    Phrase,
-)
+from dragoman_allocator.phrases import Phrase
 
 _MISSING_KEY_HINT = (
     ". consider using CEL optional chaining (.? followed by orValue())"

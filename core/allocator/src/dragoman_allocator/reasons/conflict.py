@@ -16,9 +16,7 @@ from dragoman_allocator.allocation import Check, DeviceId
 from dragoman_allocator.allocation.rules import RESULTS_LIMIT
 from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.objects import DeviceConstraint, DeviceRequest, ResourceClaim
-from dragoman_allocator.phrases import (
-    joined,
-)
+from dragoman_allocator.phrases import joined
 from dragoman_allocator.reasons import words
 from dragoman_allocator.reasons.model import Conflict, ConstraintName, RequestName, RequestReasons
 from dragoman_allocator.reasons.trials import Part, Trials, Verdict, reduced

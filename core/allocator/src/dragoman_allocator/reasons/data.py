@@ -4,10 +4,7 @@ from collections.abc import Callable
 
 from dragoman_allocator.allocation import Check
 from dragoman_allocator.objects.meta import JsonObject
-from dragoman_allocator.phrases import (
-    Phrase,
-    claim_name_mention,
-)
+from dragoman_allocator.phrases import Phrase, claim_name_mention
 from dragoman_allocator.reasons import words
 from dragoman_allocator.reasons.model import Conflict, DeviceReasons, NodeReasons, Remedy, RequestReasons
 

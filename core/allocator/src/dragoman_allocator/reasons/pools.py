@@ -11,10 +11,7 @@ from dragoman_allocator.allocation.node_match import node_matches
 from dragoman_allocator.allocation.pools import Condition, Pool, PoolId
 from dragoman_allocator.errors import InvalidInput
 from dragoman_allocator.objects import Device, Node, ResourceSlice, SliceSpec
-from dragoman_allocator.phrases import (
-    Phrase,
-    path,
-)
+from dragoman_allocator.phrases import Phrase, path
 from dragoman_allocator.reasons.facts import Facts
 from dragoman_allocator.reasons.model import Fault, PoolFault
 

@@ -19,10 +19,7 @@ from dragoman_allocator.objects import (
     ExactRequest,
     ResourceClaim,
 )
-from dragoman_allocator.phrases import (
-    Phrase,
-    claim_name_mention,
-)
+from dragoman_allocator.phrases import Phrase, claim_name_mention
 from dragoman_allocator.reasons.model import Conflict, Finding, Remedy, RequestReasons
 from dragoman_allocator.reasons.trials import Trials, Verdict
 

@@ -9,11 +9,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 
 from dragoman_allocator.allocation import Check, DeviceId
 from dragoman_allocator.allocation.rules import RESULTS_LIMIT
-from dragoman_allocator.phrases import (
-    Phrase,
-    claim_name_mention,
-    joined,
-)
+from dragoman_allocator.phrases import Phrase, claim_name_mention, joined
 from dragoman_allocator.reasons.checking import UNWANTED
 from dragoman_allocator.reasons.model import (
     ConstraintName,

@@ -19,12 +19,7 @@ from typing import Final
 from dragoman_allocator.allocation import Check, DeviceId
 from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.errors import Reason
-from dragoman_allocator.phrases import (
-    Mention,
-    Phrase,
-    Titles,
-    with_titles,
-)
+from dragoman_allocator.phrases import Mention, Phrase, Titles, with_titles
 from dragoman_allocator.reasons import DeviceReasons, Finding, Remedy, RequestReasons
 from dragoman_allocator.reasons.survey import parts
 from dragoman_allocator.reasons.words import count, shortfall

@@ -11,13 +11,7 @@ from dragoman_allocator import reasons
 from dragoman_allocator.decode import encode, to_json
 from dragoman_allocator.errors import Reason
 from dragoman_allocator.eviction import Cause, Eviction
-from dragoman_allocator.phrases import (
-    Mention,
-    Phrase,
-    Titles,
-    claim_name_mention,
-    with_titles,
-)
+from dragoman_allocator.phrases import Mention, Phrase, Titles, claim_name_mention, with_titles
 from dragoman_explain._answer import Answer
 from dragoman_explain._input.object_names import short_name
 from dragoman_explain._model.report import AllocatedClaim, NodeOutcome, Rejection, Report

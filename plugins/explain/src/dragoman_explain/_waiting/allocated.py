@@ -9,9 +9,7 @@ from dragoman_allocator.accounting import Claims
 from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.eviction import Eviction, causes, evictions
 from dragoman_allocator.objects import DeviceResult, ResourceClaim
-from dragoman_allocator.phrases import (
-    Phrase,
-)
+from dragoman_allocator.phrases import Phrase
 from dragoman_explain._model.cluster_state import FINISHED, ClusterState
 from dragoman_explain._model.phrases import device_mention
 from dragoman_explain._model.report import AllocatedClaim

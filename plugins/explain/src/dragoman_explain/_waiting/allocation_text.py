@@ -13,11 +13,7 @@ from dragoman_allocator.objects import (
     NodeSelectorRequirement,
     ResourceClaim,
 )
-from dragoman_allocator.phrases import (
-    Phrase,
-    joined,
-    path,
-)
+from dragoman_allocator.phrases import Phrase, joined, path
 from dragoman_allocator.reasons.survey import parts
 from dragoman_explain._model.phrases import claim_mention
 from dragoman_explain._model.pods import PodDetails

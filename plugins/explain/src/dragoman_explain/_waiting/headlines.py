@@ -2,10 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 
-from dragoman_allocator.phrases import (
-    Phrase,
-    joined,
-)
+from dragoman_allocator.phrases import Phrase, joined
 from dragoman_explain._model.report import NodeOutcome, State
 
 

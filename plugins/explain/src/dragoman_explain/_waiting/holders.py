@@ -12,9 +12,7 @@ from typing import Final
 
 from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.objects import ResourceClaim
-from dragoman_allocator.phrases import (
-    Phrase,
-)
+from dragoman_allocator.phrases import Phrase
 from dragoman_allocator.pool_status.consumers import ConsumerState
 from dragoman_allocator.reasons import Remedy
 from dragoman_explain._input.object_names import short_name

@@ -13,11 +13,7 @@ from dragoman_allocator.allocation import Check
 from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.decode import encode, to_json
 from dragoman_allocator.objects import DeviceResult, ResourceClaim
-from dragoman_allocator.phrases import (
-    Phrase,
-    joined,
-    path,
-)
+from dragoman_allocator.phrases import Phrase, joined, path
 from dragoman_allocator.reasons import DeviceReasons, NodeReasons, RequestReasons
 from dragoman_allocator.reasons.words import nearest
 from dragoman_explain._model.cluster_state import ClusterState

@@ -12,9 +12,7 @@ from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.decode import to_json
 from dragoman_allocator.errors import Reason
 from dragoman_allocator.objects import AllocationResult, DeviceClass, ResourceClaim
-from dragoman_allocator.phrases import (
-    Phrase,
-)
+from dragoman_allocator.phrases import Phrase
 from dragoman_allocator.reasons.survey import parts
 from dragoman_explain._model.cluster_state import ClusterState
 from dragoman_explain._model.phrases import claim_mention

@@ -11,9 +11,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from dragoman_allocator.allocation import Check
-from dragoman_allocator.phrases import (
-    Phrase,
-)
+from dragoman_allocator.phrases import Phrase
 from dragoman_explain._model.cluster_state import ClusterState
 from dragoman_explain._model.report import NodeOutcome, State
 from dragoman_explain._model.store import PLURALS, Key, Store

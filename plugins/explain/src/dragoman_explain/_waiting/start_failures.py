@@ -13,9 +13,7 @@ from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.errors import Reason
 from dragoman_allocator.objects import ResourceClaim
 from dragoman_allocator.objects.meta import Condition
-from dragoman_allocator.phrases import (
-    Phrase,
-)
+from dragoman_allocator.phrases import Phrase
 from dragoman_explain._model.phrases import device_mention
 from dragoman_explain._model.pods import ContainerStatus, Detail, Event, PodDetails
 

@@ -22,10 +22,7 @@ from dragoman_allocator.errors import Reason
 from dragoman_allocator.objects import Metadata, Pod, ResourceClaim
 from dragoman_allocator.objects.meta import OwnerReference
 from dragoman_allocator.objects.pods import PodClaim
-from dragoman_allocator.phrases import (
-    Mention,
-    Phrase,
-)
+from dragoman_allocator.phrases import Mention, Phrase
 from dragoman_allocator.pool_status.consumers import ConsumerState
 from dragoman_allocator.reasons.survey import parts
 from dragoman_allocator.validation.manifests import problems

@@ -11,9 +11,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Final
 
-from dragoman_allocator.phrases import (
-    Phrase,
-)
+from dragoman_allocator.phrases import Phrase
 from dragoman_explain._model.cluster_state import ClusterState
 from dragoman_explain._model.report import NodeOutcome, Report, State
 from dragoman_explain._model.store import Key
