@@ -148,8 +148,9 @@ class Stack:
 
         for path, value in walk(layer.data):
             key = _flat_key(path)
+            # Dynaconf is slow to find that a key is missing, because it compares it with all others.
+            lower = self._settings.get(key) if key in self._paths else None
             self._paths[key] = path
-            lower = self._settings.get(key)
             if isinstance(value, list) and layer.is_file:
                 self._record_ignored_merges(layer, path, value, lower if isinstance(lower, list) else ())
 
