@@ -1,8 +1,11 @@
 """Settings for all tests of the workspace."""
 
+import contextlib
+import fcntl
 import gc
 import os
 import shutil
+from collections.abc import Generator
 from pathlib import Path
 
 import pytest
@@ -21,9 +24,32 @@ os.environ["XDG_STATE_HOME"] = os.devnull
 pytest.register_assert_rewrite("tests.e2e.setups", "tests.e2e.harness", "tests.cluster.fleet.upgrading")
 
 
-def pytest_collection_finish() -> None:
-    """The tests and their modules live as long as the session."""
-    gc.freeze()
+@pytest.hookimpl(wrapper=True)
+def pytest_collection() -> Generator[None, object, object]:
+    """Keep the garbage collector away from the tests and their modules, which live as long as the session."""
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        gc.freeze()
+        gc.enable()
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_make_collect_report(
+    collector: pytest.Collector,
+) -> Generator[None, pytest.CollectReport, pytest.CollectReport]:
+    """Let one xdist worker at a time import a file. In a fresh clone it compiles, and the others find the bytecode."""
+    if not hasattr(collector.config, "workerinput") or not isinstance(collector, pytest.File | pytest.Directory):
+        return (yield)
+
+    handle = os.open(collector.path, os.O_RDONLY)
+    try:
+        with contextlib.suppress(OSError):  # NFS has no such locks
+            fcntl.flock(handle, fcntl.LOCK_EX)
+        return (yield)
+    finally:
+        os.close(handle)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
