@@ -1,6 +1,8 @@
-"""Networks in ``dragoman sandbox``, with the real agent and controller."""
+"""Networks in ``dragoman sandbox``, with the real agent and controller.
 
-import json
+The main case is in test_sandbox_examples.py, so that plain tox starts only one sandbox.
+"""
+
 from functools import partial
 
 import pytest
@@ -8,12 +10,10 @@ import pytest
 from dragoman_network.translate import DRIVER_LABEL
 from dragoman_testkit.objects import DRIVER
 from dragoman_testkit.sandbox import samples
+from tests.e2e.setups.networks import LAN, LIMIT, addresses, ip, network, pod, row
 from tests.e2e.setups.terminal import terminal
 
 pytestmark = pytest.mark.kernel
-
-LIMIT = "deviceclass.resource.kubernetes.io/"
-LAN = {"type": "macvlan", "parent": "eth2", "ranges": ["203.0.113.0/24"]}
 
 
 @pytest.fixture(scope="module")
@@ -34,53 +34,6 @@ def node(running):
         running.until(lambda: not any("deletionTimestamp" in pod["metadata"] for pod in running.items("pods")))
     running.until(lambda: not running.items("configfragments") and not running.items("addresspools"))
     running.until(lambda: running.devices() == devices)
-
-
-def network(name, **spec):
-    return {"apiVersion": "dragoman.dev/v1alpha1", "kind": "Network", "metadata": {"name": name}, "spec": spec}
-
-
-def pod_spec(*networks):
-    limits = {LIMIT + name: 1 for name in networks}
-    return {"containers": [{"name": "app", "image": "busybox", "resources": {"limits": limits}}]}
-
-
-def pod(name, *networks, namespace="default"):
-    metadata = {"name": name, "namespace": namespace}
-    return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": pod_spec(*networks)}
-
-
-def ip(node, name, *words):
-    """Return what ``ip -json`` prints in a pod."""
-    return json.loads(node.exec(name, "ip", "-json", *words))
-
-
-def addresses(node, name, link):
-    (shown,) = ip(node, name, "address", "show", link)
-    return [each["local"] for each in shown["addr_info"] if each["scope"] == "global"]
-
-
-def row(node):
-    return node.run("get", "networks").splitlines()[1].split()
-
-
-def test_the_pods_of_a_deployment_join_a_network_with_one_limit(node):
-    spec = {"replicas": 3, "template": {"spec": pod_spec("lan")}}
-    node.apply({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": spec})
-    node.until(lambda: node.run("get", "pods").count("device class lan does not exist") == 3)
-    assert not node.items("claims")
-
-    node.apply(network("lan", **LAN | {"parent": "uplnk0"}))
-    node.until(lambda: "no node has uplnk0; did you mean uplink0" in node.run("get", "networks"))
-    assert node.phases() == ["Pending"] * 3
-
-    node.apply(network("lan", **LAN))
-    node.until(lambda: node.phases() == ["Running"] * 3)
-    assigned = {address for index in range(3) for address in addresses(node, f"web-{index}", "lan")}
-    assert len(assigned) == 3
-    assert all(address.startswith("203.0.113.") for address in assigned)
-    node.until(lambda: row(node)[:5] == ["lan", "macvlan", "1/1", str(254 - 3), "True"])
-    assert f"NETWORK_LAN_IPV4={addresses(node, 'web-0', 'lan')[0]}" in node.exec("web-0", "env").split()
 
 
 @pytest.mark.variation

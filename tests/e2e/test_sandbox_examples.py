@@ -1,4 +1,4 @@
-"""``dragoman sandbox`` on a terminal, with the shipped examples.
+"""``dragoman sandbox`` on a terminal, with a Network and the shipped examples.
 
 An example that cannot run there has a comment line that starts with ``# Requires:``.
 """
@@ -12,6 +12,7 @@ import yaml
 
 from dragoman_hookspecs import DragomanError
 from dragoman_testkit.sandbox import samples
+from tests.e2e.setups.networks import LAN, addresses, network, pod_spec, row
 from tests.e2e.setups.terminal import terminal
 
 pytestmark = pytest.mark.kernel
@@ -53,6 +54,25 @@ def node(running):
 def is_generated(obj):
     labels = obj["metadata"].get("labels", {})
     return "multus.dragoman.dev/driver" in labels or "network.dragoman.dev/driver" in labels
+
+
+def test_the_pods_of_a_deployment_join_a_network_with_one_limit(node):
+    spec = {"replicas": 3, "template": {"spec": pod_spec("lan")}}
+    node.apply({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": spec})
+    node.until(lambda: node.run("get", "pods").count("device class lan does not exist") == 3)
+    assert not node.items("claims")
+
+    node.apply(network("lan", **LAN | {"parent": "uplnk0"}))
+    node.until(lambda: "no node has uplnk0; did you mean uplink0" in node.run("get", "networks"))
+    assert node.phases() == ["Pending"] * 3
+
+    node.apply(network("lan", **LAN))
+    node.until(lambda: node.phases() == ["Running"] * 3)
+    assigned = {address for index in range(3) for address in addresses(node, f"web-{index}", "lan")}
+    assert len(assigned) == 3
+    assert all(address.startswith("203.0.113.") for address in assigned)
+    node.until(lambda: row(node)[:5] == ["lan", "macvlan", "1/1", str(254 - 3), "True"])
+    assert f"NETWORK_LAN_IPV4={addresses(node, 'web-0', 'lan')[0]}" in node.exec("web-0", "env").split()
 
 
 @pytest.mark.parametrize("example", EXAMPLES, ids=lambda path: path.name)

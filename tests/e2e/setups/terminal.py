@@ -1,5 +1,6 @@
 """The sandbox as a user runs it in a terminal."""
 
+import asyncio
 import json
 import os
 import pty
@@ -16,6 +17,7 @@ import dragoman_explain as explain
 from dragoman.cli import command_plugins
 from dragoman.cli.options import Options
 from dragoman_testkit.sandbox.command import sandbox
+from tests.support import forks
 
 
 @contextmanager
@@ -54,9 +56,12 @@ class Node:
     def exec(self, pod, *command, container=""):
         """Return what a command prints in a pod."""
         options = ["--container", container] if container else []
-        sandbox_exec = [sys.executable, "-m", "dragoman", "sandbox", "exec", *options, pod, "--", *command]
-        environ = os.environ | {"DRAGOMAN_CONFIG": str(self.options.config)}
-        return subprocess.run(sandbox_exec, env=environ, check=True, capture_output=True, text=True).stdout
+        run = forks.run(
+            ["sandbox", "exec", *options, pod, "--", *command], {"DRAGOMAN_CONFIG": str(self.options.config)}
+        )
+        output = asyncio.run(run, loop_factory=asyncio.new_event_loop)  # the factory spares the session's loop
+        assert output.code == 0, output.err
+        return output.out
 
     def items(self, kind):
         return json.loads(self.run("get", kind, "-o", "json"))["items"]
