@@ -43,7 +43,11 @@ async def check_and_delete_the_pods(harness):
 @pytest.mark.kernel
 @pytest.mark.nftables
 @pytest.mark.asyncio(loop_scope="session")
-@pytest.mark.parametrize("stored", WITH_OPTIONS, ids=str)
+@pytest.mark.parametrize(
+    "stored",
+    [*(pytest.param(older, marks=pytest.mark.variation) for older in WITH_OPTIONS[:-1]), WITH_OPTIONS[-1]],
+    ids=str,
+)
 async def test_pods_start_from_the_stored_state_with_the_cdi_ids_that_the_kubelet_has(stored):
     async with wired_node(singleCdiSpec=False) as harness:
         shutil.copytree(stored.path("state"), harness.node.state_dir, dirs_exist_ok=True)

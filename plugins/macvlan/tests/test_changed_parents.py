@@ -99,7 +99,14 @@ def node(tmp_path):
         yield Node(tmp_path, pod)
 
 
-@pytest.mark.parametrize(("written", "expected"), [(9000, 9000), (4000, 4000), (None, 9000)])
+@pytest.mark.parametrize(
+    ("written", "expected"),
+    [
+        pytest.param(9000, 9000, marks=pytest.mark.variation),
+        (4000, 4000),
+        pytest.param(None, 9000, marks=pytest.mark.variation),
+    ],
+)
 @pytest.mark.parametrize(
     "history",
     [
@@ -194,7 +201,15 @@ DUAL_STACK = {
 }
 
 
-@pytest.mark.parametrize("routing", [{}, {"mtu": 4000, "source_routing": True}, {"confine_routes": True}], ids=str)
+@pytest.mark.parametrize(
+    "routing",
+    [
+        {},
+        pytest.param({"mtu": 4000, "source_routing": True}, marks=pytest.mark.variation),
+        pytest.param({"confine_routes": True}, marks=pytest.mark.variation),
+    ],
+    ids=str,
+)
 @pytest.mark.parametrize(
     "history",
     [

@@ -83,7 +83,7 @@ def test_options_change_the_gates_of_a_release() -> None:
 
 
 # As deep as the API takes them, and deeper than any interpreter writes them.
-@pytest.mark.parametrize("levels", [2000, 200_000])
+@pytest.mark.parametrize("levels", [2000, pytest.param(200_000, marks=pytest.mark.variation)])
 def test_a_claim_with_deep_parameters_hides_no_other(levels: int) -> None:
     parameters: Json = {}
     for _ in range(levels):
