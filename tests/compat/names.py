@@ -12,7 +12,7 @@ ROOT = Path(__file__).parents[2]
 
 
 def _yaml(path):
-    return yaml.safe_load((ROOT / path).read_text())
+    return yaml.load((ROOT / path).read_text(), yaml.CSafeLoader)
 
 
 def _keys(schema, path=""):

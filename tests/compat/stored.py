@@ -7,7 +7,7 @@ import tempfile
 from collections import Counter
 from contextlib import closing, contextmanager
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cache, cached_property
 from importlib.metadata import entry_points
 from pathlib import Path
 from unittest.mock import patch
@@ -108,9 +108,14 @@ def opened(file):
             yield ledger
 
 
+@cache
+def _plugins():
+    return entry_points(group="dragoman.plugins")
+
+
 def descriptor(row):
     """Return today's descriptor of the manager that wrote a row."""
-    [entry] = entry_points(group="dragoman.plugins", name=row.distribution.removeprefix("dragoman-"))
+    [entry] = _plugins().select(name=row.distribution.removeprefix("dragoman-"))
     found = plugin if isinstance(plugin := entry.load(), tuple) else (plugin,)
     return next(each for each in found if isinstance(each, DeviceManager) and each.type == row.manager)
 

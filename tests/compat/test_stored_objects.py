@@ -1,6 +1,7 @@
 """The ``dragoman.dev`` objects of each release are still valid and have the same meaning."""
 
 from datetime import datetime
+from functools import cache
 from pathlib import Path
 
 import jsonschema
@@ -36,11 +37,16 @@ from tests.objects.addresses import NODES, node_object
 CRDS = Path(__file__).parents[2] / "deploy/crds"
 
 
+@cache
+def todays_crd(kind):
+    return yaml.load((CRDS / f"{kind.lower()}s.yaml").read_text(), yaml.CSafeLoader)["spec"]
+
+
 @pytest.mark.parametrize("stored", RELEASES + POLICIES + NETWORKS + GUESTS + NETWORK_OBJECTS, ids=str)
 def test_each_is_valid_under_todays_crd(stored):
     """CEL rules are not evaluated. A field that the API server would prune is missed by the listing of names."""
     for body in (each for each in stored.objects if each["apiVersion"].startswith("dragoman.dev/")):
-        crd = yaml.load((CRDS / f"{body['kind'].lower()}s.yaml").read_text(), yaml.CSafeLoader)["spec"]
+        crd = todays_crd(body["kind"])
         [version] = (each for each in crd["versions"] if f"{crd['group']}/{each['name']}" == body["apiVersion"])
         assert version["served"]
         jsonschema.Draft4Validator(version["schema"]["openAPIV3Schema"]).validate(body)

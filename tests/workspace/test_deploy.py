@@ -55,7 +55,7 @@ def test_the_parameters_of_a_standard_link_plugin_are_checked_at_admission(value
 
 @pytest.mark.parametrize("file", sorted(CRDS.glob("*.yaml")), ids=lambda file: file.stem)
 def test_each_column_of_kubectl_get_shows_a_field_of_its_type(file):
-    for version in yaml.safe_load(file.read_text())["spec"]["versions"]:
+    for version in yaml.load(file.read_text(), yaml.CSafeLoader)["spec"]["versions"]:
         for column in version.get("additionalPrinterColumns", ()):
             field, path = version["schema"]["openAPIV3Schema"], column["jsonPath"]
             if "[" in path or path.startswith(".metadata."):

@@ -96,7 +96,7 @@ def event(reason, message="", minute=0, uid="uid-web"):
 
 
 def save(path: Path, *objects: Json) -> Path:
-    path.write_text(yaml.safe_dump_all(objects))
+    path.write_text(yaml.dump_all(objects, Dumper=yaml.CSafeDumper))
     return path
 
 
