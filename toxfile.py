@@ -1,6 +1,7 @@
 """A tox plugin that finds the distributions in the checkout, so that tox.ini need not list them.
 
 It sets what each environment installs, and adds an environment ``isolated-<plugin>`` that tests one plugin alone.
+It also makes plain ``tox`` run its environments side by side, which tox.ini cannot ask for.
 """
 
 import os
@@ -39,6 +40,7 @@ def tox_extend_envs() -> list[str]:
 @impl
 def tox_add_core_config(core_conf: ConfigSet, state: State) -> None:
     """Base the plugins' environments on the section ``[plugin]``, and define two constants of ``[tox]``."""
+    _parallelize_plain_tox(state)
     for name in _PLUGIN_FOLDERS:
         state.conf.memory_seed_loaders[name].append(MemoryLoader(base=["plugin", "testenv"]))
     core_conf.add_constant("python", "the interpreter that runs tox", sys.executable)
@@ -60,3 +62,10 @@ def tox_add_env_config(env_conf: EnvConfigSet, state: State) -> None:
         file.parent.mkdir(parents=True, exist_ok=True)
         file.write_text(text)
     env_conf.loaders.append(MemoryLoader(deps=f"-r {os.path.relpath(file, state.conf.core['tox_root'])}"))
+
+
+def _parallelize_plain_tox(state: State) -> None:
+    """Treat ``tox`` as ``tox --parallel all``, because mypy and the installs use one core. ``tox run`` is unchanged."""
+    options = state.conf.options
+    if options.command == "legacy" and options.env.is_default_list and options.parallel == 0:
+        options.parallel = None  # no limit
