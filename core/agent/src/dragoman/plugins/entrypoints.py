@@ -120,13 +120,15 @@ def in_name_order(entry_points: Iterable[EntryPoint]) -> list[EntryPoint]:
     Plugins that come in container images of their own are last, so that they cannot take a name, type or command from
     those that are installed with Dragoman.
     """
-    from_images = image_distributions()
+    entries = list(entry_points)
+    # Commands load one plugin at a time, and each search for the images' list tries all of sys.path.
+    from_images = image_distributions() if len(entries) > 1 else set()
 
     def position(entry: EntryPoint) -> tuple[bool, str, str, str]:
         distribution, version = _distribution(entry)
         return distribution in from_images, entry.name, distribution, version
 
-    return sorted(entry_points, key=position)
+    return sorted(entries, key=position)
 
 
 def in_order_of_precedence(entry_points: Iterable[EntryPoint], in_use: Collection[str] = ()) -> list[EntryPoint]:
