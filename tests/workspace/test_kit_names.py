@@ -13,7 +13,10 @@ KIT = [each.name for each in pkgutil.walk_packages(dragoman_kit.__path__, "drago
 
 def kit_names_in(source):
     """Yield each module and name that a source file imports from the kit, or reads from one of its modules."""
-    nodes, modules = list(ast.walk(ast.parse(source.read_text("utf-8")))), {}
+    text = source.read_text("utf-8")
+    if "dragoman_kit" not in text:
+        return
+    nodes, modules = list(ast.walk(ast.parse(text))), {}
     for node in (each for each in nodes if isinstance(each, ast.ImportFrom) and each.module):
         for alias in node.names:
             if f"{node.module}.{alias.name}" in KIT:

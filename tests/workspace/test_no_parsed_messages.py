@@ -55,22 +55,22 @@ PATTERN_METHODS = {"search", "match", "fullmatch", "findall", "finditer", "sub",
 
 class Module:
     def __init__(self, source):
-        self.tree = ast.parse(source)
+        tree = ast.parse(source)
+        self.candidates = [node for node in ast.walk(tree) if isinstance(node, (ast.Call, ast.Compare))]
         self.constants = {}
-        for statement in self.tree.body:
+        for statement in tree.body:
             match statement:
                 case ast.Assign([ast.Name(name)], value) | ast.AnnAssign(ast.Name(name), _, value):
                     self.constants[name] = value
         # " ".join(message.split()) only changes the white space.
         self.joined = set()
-        for node in ast.walk(self.tree):
+        for node in self.candidates:
             match node:
                 case ast.Call(ast.Attribute(_, "join"), [words]):
                     self.joined.add(words)
 
     def parsing_lines(self):
-        candidates = (node for node in ast.walk(self.tree) if isinstance(node, ast.Call | ast.Compare))
-        return sorted({node.lineno for node in candidates if self.parses(node)})
+        return sorted({node.lineno for node in self.candidates if self.parses(node)})
 
     def parses(self, node):
         match node:
