@@ -68,6 +68,7 @@ def test_the_last_applied_config_is_read(stored):
     assert last_applied.read(stored.path("state"))["spec"] == stored.one("NodeConfig")["spec"]
 
 
+@pytest.mark.variation
 def test_another_node_gets_the_rest_of_the_pool_and_not_the_stored_block(api, stored, tmp_path):  # noqa: F811 - the fixture
     for path, body in (
         (NODES, node_object("other")),

@@ -64,6 +64,7 @@ async def test_a_node_that_never_had_a_list_holds_pods_back_and_says_why():
         await site.expect(allowed=flows(OUTSIDE, DB, 80), forbidden=flows(OUTSIDE, DB, 5432), now=True)
 
 
+@pytest.mark.variation
 @pytest.mark.nftables
 async def test_during_an_outage_rules_stay_and_the_stored_list_serves_new_pods_and_repairs():
     async with make_site(blocked=NEEDS_API) as site:

@@ -42,6 +42,7 @@ async def test_without_nri_containers_wait_for_their_devices_and_start_by_themse
     await harness.agent.ready()
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("how", ["restart", "drop"])
 async def test_pods_do_not_notice_when_the_runtime_comes_back(harness: Harness, how: str) -> None:
     harness.start_pod("before", {"podIfName": "net1"})

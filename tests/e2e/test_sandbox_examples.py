@@ -130,6 +130,7 @@ def test_an_annotated_pod_waits_for_its_definition_and_then_has_the_link(node):
         node.apply(pod | {"metadata": {"name": "other", "annotations": {"v1.multus-cni.io/default-network": "lan"}}})
 
 
+@pytest.mark.variation
 def test_a_deployment_scales_and_the_controller_counts_its_addresses(node):
     pool = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "AddressPool", "metadata": {"name": "web"}}
     template = samples.template("nic", "shared", {"addressFrom": {"pool": "web"}})

@@ -241,6 +241,7 @@ def test_cni0_gets_its_gateway_at_the_attach_if_no_cluster_network_uses_it(host,
         assert addresses("cni0") == list(GATEWAYS)
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("loss", ["address flush dev cni0", "link delete cni0"])
 @pytest.mark.parametrize("has_flannel", [False, True])
 @pytest.mark.parametrize("event", ["none", "restart", "upgrade", "reboot"])

@@ -96,6 +96,7 @@ def test_a_slip_on_the_command_line_gets_its_cure(arguments, hint):
     assert "--kubeconfig" not in result.stderr
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("text", "variable", "hint"),
     [

@@ -67,6 +67,7 @@ async def cluster(tmp_path):
             await process.wait()
 
 
+@pytest.mark.variation
 async def test_sigterm_restores_the_agents(cluster):
     process = await cluster.start(600)
     await asyncio.wait_for(cluster.patched.wait(), 120)

@@ -74,6 +74,7 @@ class TestAnyWorld:
 
         assert describe(*lean, [], Features(), Selection(driver=DRIVER)) == whole(slices, claims)
 
+    @pytest.mark.variation
     @in_any_world
     @given(world=worlds())
     def test_the_order_of_claims_does_not_matter(self, world: tuple[list[Any], list[Any]]) -> None:
@@ -89,6 +90,7 @@ class TestAnyWorld:
 
         assert whole(*world, limit=1) == (count, pools[:1])
 
+    @pytest.mark.variation
     @in_any_world
     @given(world=worlds())
     def test_counts_and_amounts_stay_within_their_bounds(self, world: tuple[list[Any], list[Any]]) -> None:

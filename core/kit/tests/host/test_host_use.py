@@ -285,6 +285,7 @@ def vpc(host):
         yield
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("commands", "is_essential"),
     [

@@ -59,6 +59,7 @@ def test_a_failed_migration_does_not_return_the_addresses_of_a_source_whose_agen
     assert world.api.list(BLOCKS) == blocks
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     "difference",
     [
@@ -113,6 +114,7 @@ def served_by_an_earlier_agent(world):
     world.api.update(f"{PODS}/source/status", world.api.get(f"{PODS}/source") | {"status": status})
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("start_source", [served_by_multus, served_by_an_earlier_agent])
 @pytest.mark.parametrize(("interface", "is_warned"), [("pod1", True), ("hot-plugged", False)])
 def test_a_target_is_warned_if_the_source_has_the_link_without_a_reservation(world, start_source, interface, is_warned):

@@ -42,6 +42,7 @@ def test_the_entries_of_any_manager_add_up(sections, path):
     assert path in line
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     "sections",
     [

@@ -121,6 +121,7 @@ async def test_a_cluster_config_that_replaces_a_network_shows_what_is_lost_and_w
     assert "which devices the new settings find" in output
 
 
+@pytest.mark.variation
 async def test_an_mtu_above_that_of_a_parent_is_named_with_its_nodes(diff):
     def with_mtu(mtu, *expressions):
         body = storage_class()
@@ -240,6 +241,7 @@ async def test_an_error_has_another_exit_code_than_a_difference(diff, given, wor
     assert words in await diff(given, code=2)
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(("plural", "code"), [("configmaps", 2), ("nodeconfigs", 2), ("resourceclaims", 1)])
 async def test_what_may_not_be_read_is_not_taken_for_empty(api, diff, plural, code):
     api.faults.fail(403, path=plural, count=100)
@@ -354,6 +356,7 @@ async def test_only_the_newest_generation_of_a_nodes_slices_counts(api, diff):
     assert "devices no longer offered on node c: eth1-mv0\n" in output
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("content", "words"),
     [({"settings": STORAGE}, "holds chart values"), (STORAGE, "holds settings"), (storage_class(), "is empty")],

@@ -73,6 +73,7 @@ def test_a_limit_can_clash_with_a_written_claim_beside_the_resource_of_a_device_
     assert (result.exit_code, "both set podIfName net1" in result.stdout) == (1, True)
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(("field", "is_stuck"), [("resourceClaimName", True), ("resourceClaimTemplateName", False)])
 def test_the_scheduler_cannot_bind_a_pod_that_lists_one_claim_twice(field, is_stuck):
     claim = dra("ResourceClaim", "a", {"devices": {"requests": [request()]}}) if is_stuck else template()

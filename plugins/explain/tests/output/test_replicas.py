@@ -56,6 +56,7 @@ def about_claims(subject):
         yield Cause(text=f"claim {name} is special", advice="")
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("options", [(), ("--details",), ("-o", "json")], ids=" ".join)
 @pytest.mark.parametrize("shared", [False, True])
 @pytest.mark.parametrize("counts", [(1,), (1, 2), (5, 1)], ids=str)

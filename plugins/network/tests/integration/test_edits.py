@@ -232,6 +232,7 @@ async def test_only_the_old_fragment_whose_device_a_claim_has_stays(world):
         await world.until(lambda: world.parents() == ["eth3"])
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("edit", "remaining"),
     [
@@ -255,6 +256,7 @@ def team(*names):
     return {"namespaceSelector": {"matchExpressions": [{"key": "team", "operator": "In", "values": list(names)}]}}
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("before", "edit", "remaining"),
     [

@@ -79,6 +79,7 @@ async def test_a_new_group_costs_the_other_nodes_no_rank_and_a_mistake_in_one_ch
 ROUTED = A | {"gateways": ["10.1.0.1"]}
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("spec", "finding"),
     [

@@ -116,6 +116,7 @@ def test_the_check_compares_with_the_service_ranges_in_its_input():
     assert "Network n1: spec.ranges[0]: 10.96.0.0/24 is in the range of Services" in result.output
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("first", "second", "finding"),
     [

@@ -78,6 +78,7 @@ def test_a_running_pod_that_a_bare_name_will_reach_is_listed_before_the_upgrade(
     assert (result.exit_code, "its link net1 is filtered by" in result.output) == (0, is_listed), result.output
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("classes", "uid", "waits"),
     [(None, "", True), ("old", "stored", True), ("old", "", False), ("lan", "stored", False)],
@@ -99,6 +100,7 @@ def test_pods_without_their_claims_are_said_to_be_unchecked():
     assert "the files lack their ResourceClaims" in check(policy(), running(security=ADMIN)[0]).output
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("parameters", "plan", "security", "is_refused"),
     [
@@ -121,6 +123,7 @@ def test_net_raw_is_an_error_where_it_evades_the_source_check(parameters, plan, 
     assert (result.exit_code, "may have NET_RAW" in result.output) == (int(is_refused), is_refused), result.output
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(("app", "security", "waits"), [("db", ADMIN, True), ("web", ADMIN, False), ("db", {}, False)])
 def test_a_pending_pod_that_would_be_refused_gets_a_warning(app, security, waits):
     body = pod("db", app, image="any", securityContext=security) | {"status": {"phase": "Pending"}}
