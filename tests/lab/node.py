@@ -154,7 +154,9 @@ class Lab(Harness):
             assert await self.agent.ask("allocations") == []
             assert list(self.node.cdi_dir.rglob("*.json")) == []
         finally:
-            for plural in ("resourceclaims", "resourceclaimtemplates", "deviceclasses", "events"):
+            # A pool that stayed would refuse the static addresses of later tests.
+            pools = ("addresspools", "addressblocks", "addressreservations")
+            for plural in ("resourceclaims", "resourceclaimtemplates", "deviceclasses", *pools, "events"):
                 for each in self.api.list(plural):
                     self.api.delete(plural, each["metadata"]["name"], each["metadata"].get("namespace", ""))
             self.apply(objects.device_class())
