@@ -81,3 +81,31 @@ async def test_a_renamed_definition_assigns_a_running_pod_s_address_only_when_th
         harness.delete_pod("lan")
         await harness.running("office")
         assert harness.pod_links("office")["net1"].addresses == [f"{address}/24"]
+
+
+async def test_a_definition_that_gets_its_old_name_back_skips_the_addresses_assigned_meanwhile(make_harness, tmp_path):
+    def apply(network, name):
+        ipam = {"type": "host-local", "subnet": "198.51.100.0/24", "rangeStart": "198.51.100.10"}
+        config = {"type": "macvlan", "master": UPLINK, "ipam": ipam | {"rangeEnd": "198.51.100.11"}}
+        body = pod(network)
+        body["metadata"]["name"] = name
+        harness.apply(definition(network, config), admitted(body))
+
+    harness = await make_harness(api=ApiServer(extra=EXTRA_KINDS), **SERVED)
+    await harness.start()
+    async with controller(harness, tmp_path / "log"):
+        apply("lan", "first")
+        await harness.running("first")
+        (pool,) = (body["metadata"]["name"] for body in harness.api.list("addresspools"))
+        harness.api.delete("network-attachment-definitions", "lan", "default")
+        apply("office", "second")
+        await harness.running("second")
+
+        # The first pod has kept the old pool, whose status now lags behind its return.
+        harness.api.faults.fail(503, verb="update", path=f"addresspools/{pool}/status", count=10**6)
+        harness.api.delete("network-attachment-definitions", "office", "default")
+        apply("lan", "third")
+        await harness.until(
+            lambda: harness.events("third", "Failed") or harness.phase("third") == "Running", "it is tried"
+        )
+        assert "exhausted" in str(harness.events("third"))

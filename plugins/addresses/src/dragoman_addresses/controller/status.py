@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from dragoman_addresses.spec import Pool, RefusedPool
 from dragoman_hookspecs import JsonObject, Problem
+from dragoman_kit.generated import RETIRED_ANNOTATION, annotation
 from dragoman_kit.json_access import object_at, objects_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.pools import ipset
@@ -130,8 +131,9 @@ def pool_status(
         status["network"] = body["spec"]["network"]
     if reserved:
         status["reserved"] = [str(ipset.ip(address)) for address in reserved[:MAX_RESERVED]]
-    if not is_refused:
-        # Written even if it is empty, because nodes take it as the sign that the pool was compared with the others.
+    # Written even if it is empty, because nodes take it as the sign that the pool was compared with the others.
+    # A retired pool can return with the same generation, and must then be compared with the pool that replaced it.
+    if not is_refused and not annotation(body, RETIRED_ANNOTATION):
         status["otherGateways"] = [str(ipset.ip(address)) for address in other_gateways]
     status["conditions"] = _with_transition_times(conditions, body, now)
     return status

@@ -117,14 +117,14 @@ class PoolCache:
         return pool
 
     def _read_once_accepted(self, name: str) -> StoredPool | None:
-        """Read a pool. If the controller has just generated or changed it, wait briefly for its status.
+        """Read a pool. If the controller has just generated, changed or restored it, wait briefly for its status.
 
         Only the status shows the addresses that pods on other nodes have from the pool of a renamed Multus definition.
         """
         while True:
             stored = self._read(name)
             pool = stored.pool if stored else None
-            if not (isinstance(pool, Pool) and pool.origin and pool.other_gateways is None):
+            if not (isinstance(pool, Pool) and pool.origin and not pool.retired and pool.other_gateways is None):
                 self._unaccepted_since.pop(name, None)
                 return stored
             if time.monotonic() - self._unaccepted_since.setdefault(name, time.monotonic()) >= _ACCEPT_SECONDS:
