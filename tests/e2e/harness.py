@@ -217,8 +217,9 @@ class Harness:
         ]
 
     def claim_of(self, pod: str) -> JsonObject:
-        """Read the claim that was made for a pod."""
-        statuses = self.api.get("pods", pod, "default")["status"]["resourceClaimStatuses"]
+        """Read the claim that was made for a pod: from its first template, or else for its limits."""
+        status = self.api.get("pods", pod, "default")["status"]
+        statuses = status.get("resourceClaimStatuses") or [status["extendedResourceClaimStatus"]]
         return self.api.get("resourceclaims", statuses[0]["resourceClaimName"], "default")
 
     def results(self, claim: JsonObject) -> list[JsonObject]:

@@ -214,6 +214,7 @@ async def test_faults_of_the_agents_records_show_no_generated_name():
         networks.add("nic", type="netdev", podIfName="net1")
         networks.pod("nic")
         await node.running("nic")
+        await node.attached("nic")  # The commands for the cluster read the addresses from the claim.
         tables = [
             (await node.run(name, *scope)).out for name in ("devices", "allocations") for scope in ((), ("--cluster",))
         ]
