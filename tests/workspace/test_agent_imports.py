@@ -1,4 +1,4 @@
-"""A node agent does not hold the code that only controllers and commands run."""
+"""A node agent holds neither the code of controllers and commands, nor the unused parts of its libraries."""
 
 import subprocess
 import sys

@@ -9,7 +9,7 @@ from typing import Any
 import click
 
 from dragoman import logs
-from dragoman.cli import hints, overview
+from dragoman.cli import hints, libraries, overview
 from dragoman.cli.options import Options
 from dragoman.cli.output import WRITE_ERRNOS, reporting_write_errors
 from dragoman.cli.plugin_group import PluginGroup
@@ -59,6 +59,7 @@ class Program(PluginGroup):
         """Run the program; output that cannot be written is an error."""
         gc.set_threshold(10_000)  # with Python's default, collections slow an agent's start
         atexit.register(gc.freeze)  # or the interpreter's exit spends a tenth of a command's time on collections
+        libraries.import_on_demand()
         with reporting_write_errors():
             return super().main(*args, **kwargs)
 
