@@ -1,12 +1,18 @@
 """Signals for Dragoman's processes on the nodes."""
 
 import contextlib
+import ctypes
+import errno
 import os
 import signal
 from collections.abc import Sequence
 
 from tests.chaos import kernel
 from tests.cluster.harness.nodes.node import Node
+
+_PIDFD_SEND_SIGNAL = 424
+"""The system call, on every architecture. conda-forge's Python is built without the function in ``signal``."""
+_libc = ctypes.CDLL(None, use_errno=True)
 
 
 def open_handles(stack: contextlib.ExitStack, nodes: Sequence[Node], role: str) -> list[int]:
@@ -22,6 +28,8 @@ def open_handles(stack: contextlib.ExitStack, nodes: Sequence[Node], role: str) 
 
 
 def send(handles: Sequence[int], number: signal.Signals) -> None:
+    """Send a signal to each of these processes that still runs."""
     for handle in handles:
-        with contextlib.suppress(ProcessLookupError):
-            signal.pidfd_send_signal(handle, number)
+        failed = _libc.syscall(_PIDFD_SEND_SIGNAL, handle, number, None, 0)
+        if failed and (code := ctypes.get_errno()) != errno.ESRCH:
+            raise OSError(code, os.strerror(code))
