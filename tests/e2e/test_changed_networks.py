@@ -1,5 +1,7 @@
 """A network changes under its running pods."""
 
+import asyncio
+
 import pytest
 
 from dragoman_kit.netlink import Netlink
@@ -109,3 +111,30 @@ async def test_a_definition_that_gets_its_old_name_back_skips_the_addresses_assi
             lambda: harness.events("third", "Failed") or harness.phase("third") == "Running", "it is tried"
         )
         assert "exhausted" in str(harness.events("third"))
+
+
+async def test_a_pod_that_was_placed_before_a_rename_takes_no_address_of_the_new_definition(make_harness, tmp_path):
+    def apply(name):
+        ipam = {"type": "host-local", "subnet": "198.51.100.0/24", "rangeStart": address, "rangeEnd": address}
+        harness.apply(definition(name, {"type": "macvlan", "master": UPLINK, "ipam": ipam}), admitted(pod(name)))
+
+    async def hold(body):
+        if body["metadata"]["name"] == "lan":
+            is_placed.set()
+            await is_released.wait()
+
+    address, is_placed, is_released = "198.51.100.10", asyncio.Event(), asyncio.Event()
+    harness = await make_harness(api=ApiServer(extra=EXTRA_KINDS), **SERVED)
+    await harness.start()
+    harness.node.pods.components.before_prepare = hold
+    async with controller(harness, tmp_path / "log"):
+        apply("lan")
+        await harness.until(is_placed.is_set, "it is placed")
+        harness.api.delete("network-attachment-definitions", "lan", "default")
+        apply("office")
+        await harness.running("office")
+
+        is_released.set()
+        await harness.until(lambda: harness.events("lan", "Failed") or harness.phase("lan") == "Running", "it is tried")
+        assert harness.phase("lan") == "Pending", harness.pod_links("lan")["net1"].addresses
+        assert "recreate the pod" in str(harness.events("lan"))

@@ -1,12 +1,15 @@
-"""Gives a pod the addresses of its Network only if its link is of the same version. See ``pools.versions``."""
+"""Refuses a pod that was placed before its network was edited or replaced, if need be. See ``pools.versions``."""
 
+from collections.abc import Callable, Iterable
 from dataclasses import replace
 from typing import Final
 
-from dragoman_addresses.spec import Pool
+from dragoman_addresses.spec import Pool, StoredPool
 from dragoman_hookspecs import AssignAddresses, AssignedAddresses, DeviceError, JsonObject
 from dragoman_kit import entries
 from dragoman_kit.json_access import objects_at
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 from dragoman_kit.pools.versions import class_digest
 
 _ON_LINK: Final = {"0.0.0.0", "::"}  # noqa: S104 - a route's gateway, and no socket's address
@@ -21,6 +24,38 @@ def check(request: AssignAddresses, pool: Pool) -> None:
             f"network {pool.name} was edited after this pod was placed, and its new addresses do not go with the "
             "pod's link and routes; recreate the pod"
         )
+
+
+def check_retired(request: AssignAddresses, pool: Pool, all_pools: Callable[[], Iterable[StoredPool]]) -> None:
+    """Raise ``DeviceError`` if the pool is retired, and another may assign the same addresses on the same wire.
+
+    A renamed Multus definition has its range under another network name, where the old pool's blocks do not count.
+    """
+    if not pool.retired or request.was_prepared:
+        return
+
+    own = _bare_addresses(pool)
+    for other in (stored.pool for stored in all_pools()):
+        is_independent = isinstance(other, Pool) and not other.retired and other.network != pool.network
+        if is_independent and _may_share_wire(pool, other) and own & _bare_addresses(other):
+            # The other pool may be another tenant's, so the pod's event does not name it.
+            raise DeviceError(
+                f"{pool.title} was removed after this pod was placed, and another network has its addresses now; "
+                "recreate the pod"
+            )
+
+
+def _bare_addresses(pool: Pool) -> IpSet:
+    """Return the pool's usable and fixed addresses without the name of its network."""
+    spans = (span for addresses in (*pool.usable.values(), pool.fixed_addresses) for span in addresses.intervals)
+    return IpSet(range(ipset.on_network(span.start, ""), ipset.on_network(span.stop - 1, "") + 1) for span in spans)
+
+
+def _may_share_wire(pool: Pool, other: Pool) -> bool:
+    if not (pool.declared_link and other.declared_link):
+        return True
+    (parent, vlan), (other_parent, other_vlan) = pool.declared_link, other.declared_link
+    return vlan == other_vlan and (parent == other_parent or "" in (parent, other_parent))
 
 
 def with_routes_of(assigned: AssignedAddresses, request: AssignAddresses, pool: Pool) -> AssignedAddresses:

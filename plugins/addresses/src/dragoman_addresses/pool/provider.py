@@ -247,6 +247,7 @@ class _Session:
             raise DeviceError(f"{pool.title} cannot be used: {pool.refusal.message}")
         _namespaces.check_labels(self._cluster, request, pool)
         _version.check(request, pool)
+        _version.check_retired(request, pool, all_pools)
         _fixed.check_static(request, pool)
         if pool.renamed:  # The name of its layer 2 network has changed, and its old blocks do not count on the new one.
             raise AddressUnavailable(
