@@ -51,6 +51,13 @@ def test_the_parts_of_the_libraries_are_imported_when_a_plugin_uses_them():
     assert (result.returncode, result.stderr) == (0, "")
 
 
+@pytest.mark.parametrize("name", ["kubernetes.client.rest.ApiException", "pyroute2.netlink.rtnl.ifinfmsg.IFF_UP"])
+def test_a_plugin_reaches_a_module_after_importing_only_the_library(name):
+    program = f"from dragoman.cli import libraries; libraries.import_on_demand(); import kubernetes, pyroute2; {name}"
+    result = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=False)
+    assert (result.returncode, result.stderr) == (0, "")
+
+
 @pytest.mark.variation
 def test_a_plugin_can_import_any_module_of_pyroute2_without_the_others():
     result = subprocess.run([sys.executable, "-c", EACH_MODULE_FIRST], capture_output=True, text=True, check=False)

@@ -8,7 +8,7 @@ ImportError, which must show at the start.
 import functools
 import importlib
 import sys
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from types import ModuleType
 from typing import Any, Final, override
@@ -46,14 +46,31 @@ class _LazyInit(SourceFileLoader):
 
     @override
     def exec_module(self, module: ModuleType) -> None:
-        vars(module)["__getattr__"] = functools.partial(_exported, module)
+        def from_init(name: str) -> Any:
+            return getattr(importlib.import_module(f"{self.name}.__init__"), name)
+
+        vars(module)["__getattr__"] = functools.partial(_attribute, module, from_init)
 
 
-def _exported(package: ModuleType, name: str) -> Any:
-    """Return a package's module, or else a name from its ``__init__``."""
+class _LazySubmodules(SourceFileLoader):
+    """Lets a subpackage import its modules at first use.
+
+    Programs write ``kubernetes.client.rest.ApiException`` after a mere ``import kubernetes``, which used to load it.
+    """
+
+    @override
+    def exec_module(self, module: ModuleType) -> None:
+        super().exec_module(module)
+        vars(module)["__getattr__"] = functools.partial(_attribute, module, vars(module).get("__getattr__"))
+
+
+def _attribute(package: ModuleType, fallback: Callable[[str], Any] | None, name: str) -> Any:
+    """Return a package's module of that name, or else ask ``fallback``."""
     if PathFinder.find_spec(f"{package.__name__}.{name}", package.__path__):
         return importlib.import_module(f"{package.__name__}.{name}")
-    return getattr(importlib.import_module(f"{package.__name__}.__init__"), name)
+    if fallback:
+        return fallback(name)
+    raise AttributeError(f"module {package.__name__!r} has no attribute {name!r}")
 
 
 _LOADERS: Final = frozendict(dict.fromkeys(_LAZY_MODULES, _LazyImports) | {"pyroute2": _LazyInit})
@@ -62,7 +79,7 @@ _LOADERS: Final = frozendict(dict.fromkeys(_LAZY_MODULES, _LazyImports) | {"pyro
 class _Finder:
     @staticmethod
     def find_spec(name: str, path: Sequence[str] | None, target: ModuleType | None = None) -> ModuleSpec | None:
-        spec = PathFinder.find_spec(name, path, target) if name in _LOADERS else None
-        if spec and isinstance(spec.loader, SourceFileLoader):
-            spec.loader = _LOADERS[name](name, spec.loader.path)
+        spec = PathFinder.find_spec(name, path, target) if name.partition(".")[0] in _LOADERS else None
+        if spec and isinstance(spec.loader, SourceFileLoader) and (name in _LOADERS or spec.submodule_search_locations):
+            spec.loader = _LOADERS.get(name, _LazySubmodules)(name, spec.loader.path)
         return spec
