@@ -224,6 +224,13 @@ def test_a_class_that_has_changed_since_is_named(explain):
     assert explain([*objects, nic])[0].endswith("class nic has changed since the pod got its device (mtu)")
 
 
+@pytest.mark.parametrize(("mtu", "has_changed"), [(1500, False), (1400, True)])
+def test_a_class_that_pins_the_mtu_of_the_link_has_not_changed(explain, mtu, has_changed):
+    *objects, nic = world(link("192.0.2.7/24", data={"attachment": {"attached": {"mtu": 1500}}}))
+    nic["spec"]["config"] = [{"opaque": {"driver": DRIVER, "parameters": {"mtu": mtu}}}]
+    assert ("has changed" in explain([*objects, nic])[0]) == has_changed
+
+
 def test_a_virtual_machine_needs_no_address(explain):
     assert "but" not in explain(world(link(), labels={"kubevirt.io": "virt-launcher"}))[0]
 

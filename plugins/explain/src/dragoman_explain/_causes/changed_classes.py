@@ -103,8 +103,12 @@ def changed_parameters(
     result: DeviceResult,
     *,
     is_prepared: bool = True,
+    mtu: int = 0,
 ) -> list[str]:
-    """Return the keys in which the class now differs from the ``allocated`` configuration."""
+    """Return the keys in which the class now differs from the ``allocated`` configuration.
+
+    ``mtu`` is that of the running link, or 0. A class that has merely pinned this value does not differ.
+    """
     class_ = next((candidate for candidate in cluster.classes if candidate.metadata.name == device_class), None)
     if class_ is None:
         return []
@@ -113,6 +117,8 @@ def changed_parameters(
     old, new = _class_parameters(allocated, result), _class_parameters(current, result)
     if old is None or new is None:
         return []
+    if mtu and "mtu" in new:
+        old = {"mtu": mtu} | old
     ignored = _RESTRICTIONS if is_prepared else ()
     return sorted(key for key in {*old, *new}.difference(ignored) if old.get(key) != new.get(key))
 

@@ -64,7 +64,7 @@ def _of_claim(cluster: ClusterState, pod: PodDetails, claim: ResourceClaim, driv
         link = _with_health(link, cluster, reported_health, claim, result, driver)
         if own is not None:
             link = _with_own_data(link, own, reported)
-            changed = changed_parameters(cluster, link.device_class, configs, result)
+            changed = changed_parameters(cluster, link.device_class, configs, result, mtu=link.mtu)
             skipped = own.parameters.keys() - own.applied_parameters.keys()
             link = replace(
                 link,
