@@ -365,6 +365,12 @@ def test_a_raised_parent_is_named_and_its_mtu_is_not_spread():
     assert problem.advice.startswith("set mtu to 1500 in class nic")
 
 
+def test_a_pod_that_could_not_start_again_is_kept_whatever_mtu_the_hosts_take():
+    claim = running({}, had={"parentIfName": "eth1", "parentMtu": 1500})
+    (problem,) = reported(claim, nic({}), on_parent(9000, taints=[TAINT]))
+    assert "in any case, keep pod default/old running" in problem.advice
+
+
 def test_after_a_change_of_parent_the_new_one_is_blamed():
     large = nic({"mtu": 9000}, f'device.attributes["{DRIVER}"].parentMtu >= 9000')
     claim = running({"mtu": 1500}, had={"parentIfName": "eth0", "parentMtu": 9000})
@@ -414,6 +420,22 @@ def test_a_pod_with_a_dead_link_is_to_be_deleted_only_if_it_would_run_elsewhere(
     said = move_away(survey, "default/old")
 
     assert said.startswith(advice) if advice else not said
+
+
+@pytest.mark.parametrize(
+    ("kubelet", "has_limit", "moves"), [("v1.35.2", True, False), ("v1.35.2", False, True), ("v1.36.0", True, True)]
+)
+def test_a_pod_with_a_limit_is_not_sent_to_a_kubelet_that_would_fail_it(kubelet, has_limit, moves):
+    claim, body = running({}), pod("old")
+    claim["metadata"]["generateName"] = "old-"
+    body["metadata"]["ownerReferences"] = [{"kind": "ReplicaSet", "controller": True}]
+    body["status"] = {"extendedResourceClaimStatus": {"resourceClaimName": "old"}} if has_limit else {}
+    other = node("q") | {"status": {"nodeInfo": {"kubeletVersion": kubelet}}}
+    slices = [on_parent(1500, taints=[TAINT]), on_parent(1500, "q")]
+    objects = Listed([claim, body, nic({}), node("p"), other])
+    survey = Survey(objects, DRIVER, lambda *_: slices, lambda *_, **__: ParameterFindings())
+
+    assert bool(move_away(survey, "default/old")) == moves
 
 
 def test_a_replacement_is_found_beyond_a_dead_rack():

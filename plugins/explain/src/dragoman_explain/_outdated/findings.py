@@ -100,7 +100,8 @@ def _causes(survey: Survey, outdated: Outdated, subject: str = "") -> Iterator[C
         if raised := next((change for change in changes if change.raised_parent), None):
             opening = f"the MTU of parent {raised.raised_parent} has risen; {opening}"
             keep = f"set mtu to {raised.old} in {network}, unless all its hosts take {raised.new}"
-            advice = f"{keep}; {'only if they do' if len(changes) == 1 else 'then'}, {advice}"
+            condition = "only if they do" if len(changes) == 1 else "then"
+            advice = f"{keep}; {'in any case' if is_blocked else condition}, {advice}"
         text = f"{opening} {_who_keeps(list(pods), subject)} {' and '.join(map(str, changes))}"
         yield Cause(text=text, advice=advice)
 

@@ -13,7 +13,7 @@ from dragoman_explain._model.pods import PodDetails
 from dragoman_explain._waiting.allocation_text import excludes
 from dragoman_hookspecs import JsonObject, ObjectKind
 from dragoman_kit.json_access import object_at, objects_at, text_at
-from dragoman_kit.nodes import NodeState
+from dragoman_kit.nodes import NodeState, kubelet_without_limits
 
 type FindObject = Callable[[ObjectKind, str, str], JsonObject | None]
 """Returns an object by its kind, namespace and name, or None if it is unknown."""
@@ -38,13 +38,20 @@ class Placement:
         has_host_path = any("hostPath" in volume for volume in objects_at(self._spec, "volumes"))
         return self._controller in (*_RECREATING, "Job") and not has_host_path
 
+    @property
+    def has_limit(self) -> bool:
+        """Whether the pod gets devices through a limit."""
+        return bool(object_at(self._pod, "status", "extendedResourceClaimStatus"))
+
     def nodes(self, nodes: Iterable[JsonObject]) -> Iterator[str]:
-        """Yield the names of the ready nodes that the pod's selectors, tolerations and volumes allow."""
+        """Yield the names of the ready nodes that the pod's selectors, tolerations, volumes and limits allow."""
         details = decode(PodDetails, self._pod | {"kind": None})
         required = (object_at(volume, "spec", "nodeAffinity", "required") for volume in self._volumes() if volume)
         of_volumes = [decode(NodeSelector, selector) for selector in required if selector]
         for body in nodes:
             if NodeState.of(body).is_down or object_at(body, "spec").get("unschedulable"):
+                continue
+            if self.has_limit and kubelet_without_limits(body):
                 continue
             node = decode(Node, {"metadata": {"labels": {}} | body["metadata"]})
             is_allowed = not excludes(details, node) and all(selector_matches(each, node) for each in of_volumes)

@@ -163,8 +163,8 @@ class Survey:
             free = supply(selectors, has_tolerations).free if supply else Counter()
             fitting = {node for node in fitting if free[node] >= count}
 
-        has_limit = bool(object_at(body, "status", "extendedResourceClaimStatus"))
-        has_other_claims = len(objects_at(body, "spec", "resourceClaims")) + has_limit > len({e.claim for e in links})
+        claim_count = len(objects_at(body, "spec", "resourceClaims")) + placement.has_limit
+        has_other_claims = claim_count > len({link.claim for link in links})
         return Destinations(sorted(fitting), placement.doubt() or ("its other claims" if has_other_claims else ""))
 
     def _selected_nodes(self, networks: Iterable[str]) -> list[JsonObject]:
