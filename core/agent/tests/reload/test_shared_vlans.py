@@ -142,6 +142,12 @@ def test_the_device_serves_no_other_class_or_vlan_until_its_fragment_has_come(st
     assert Node(RED, stranger).refusal(stranger) is None
 
 
+def test_another_class_is_not_sent_to_an_arbitrary_network_of_the_device():
+    stranger = Version("mine", "macvlan", 7)
+    assert "Network red; use the class red," in Node(RED).refusal(stranger).reason
+    assert "the Networks green, red; use the class of the one" in Node(RED, GREEN).refusal(stranger).reason
+
+
 @pytest.mark.parametrize("winner", ["ipvlan", "macvlan"], ids=["of another type", "rival"])
 def test_more_losers_than_a_report_has_causes_are_all_reported(winner):
     vlans = range(1, 2 * _MAX_CAUSES)

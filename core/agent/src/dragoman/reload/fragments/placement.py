@@ -31,6 +31,7 @@ from dragoman_kit.entries import ATTRIBUTE
 from dragoman_kit.managers._occupancy import Occupancy
 from dragoman_kit.networks import DefinitionEntry, may_serve_several, shares_vlans
 from dragoman_kit.reports import ReportedProblem
+from dragoman_kit.wording import some
 
 DEFAULT_POOL: Final = PoolConfig(name=FRAGMENTS_POOL, filter=PoolFilter())
 """The pool of a fragment's device that matches none of that fragment's pools. No other pool can have this name."""
@@ -91,8 +92,10 @@ class Placement:
             return None
         owner = "it belongs to a Multus definition; use that definition's class"
         if not entry.definitions:
-            network = min(entry.networks)
-            owner = f"it belongs to Network {network}; use the class {network}"
+            networks = some(sorted(entry.networks))
+            owner = f"it belongs to Network {networks}; use the class {networks}"
+            if len(entry.networks) > 1:
+                owner = f"it belongs to the Networks {networks}; use the class of the one that the pod needs"
         reason = f"{owner}, or let this class select its own devices by pool or entry, and recreate the pod"
         if not may_serve_several(allocation.device):
             return ClassRefusal(reason)
