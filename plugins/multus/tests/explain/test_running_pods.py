@@ -69,6 +69,12 @@ def test_a_pod_that_has_what_it_asked_for_gets_no_cause(subject):
     assert [each for each in explained(explain_annotation, subject, [deployment()]) if isinstance(each, Cause)] == []
 
 
+def test_a_pod_with_a_limit_is_not_said_to_ask_for_no_network():
+    assert "asks for no extra network" in explained(explain_annotation, pod(), [])[0].text
+    joining = pod(containers=[{"resources": {"limits": {"deviceclass.resource.kubernetes.io/lan": 1}}}])
+    assert explained(explain_annotation, joining, []) == []
+
+
 def test_a_link_from_multus_is_a_fact_and_so_is_any_finding_about_a_stuck_pod():
     status = [{"name": "cni", "default": True}, {"name": "shop/lan", "interface": "net1", "ips": ["192.0.2.7"]}]
     (fact,) = explained(explain_annotation, pod({KEY: "lan", f"{KEY[:-1]}-status": json.dumps(status)}), [])

@@ -9,9 +9,10 @@ A ``Cause`` is a problem with advice, and a ``Fact`` is information only. ``requ
 from collections.abc import Iterator
 from typing import Final
 
+from dragoman_allocator.accounting.extended import IMPLICIT
 from dragoman_hookspecs import Cause, ExplainSubject, Fact, JsonObject, ObjectKind
 from dragoman_kit.commands.kinds import PODS
-from dragoman_kit.json_access import object_at
+from dragoman_kit.json_access import object_at, objects_at
 from dragoman_multus._definition.names import NETWORKS_ANNOTATION
 from dragoman_multus._explain.events import own_events
 from dragoman_multus._explain.origins import template_of
@@ -55,7 +56,7 @@ def _findings(request: ExplainSubject) -> Iterator[Cause | Fact]:
     elif not admission.asks_for_networks(annotations.get(NETWORKS_ANNOTATION)):
         causes = list(_misplaced(pod["metadata"], request.workload)) or list(_of_workload(request))
         yield from causes
-        if not (causes or request.claims or request.stuck):
+        if not (causes or request.claims or request.stuck or _has_limit(pod)):
             yield Fact(text=f"it asks for no extra network in the annotation {NETWORKS_ANNOTATION} either")
     elif object_at(pod, "spec").get("hostNetwork"):
         yield Cause(
@@ -64,6 +65,13 @@ def _findings(request: ExplainSubject) -> Iterator[Cause | Fact]:
         )
     else:
         yield from _unconverted(request)
+
+
+def _has_limit(pod: JsonObject) -> bool:
+    """Return whether the pod asks for a class by a limit. It then has no claim until it is scheduled."""
+    containers = (*objects_at(pod, "spec", "initContainers"), *objects_at(pod, "spec", "containers"))
+    sections = (object_at(container, "resources", part) for container in containers for part in ("limits", "requests"))
+    return any(str(key).startswith(IMPLICIT) for section in sections for key in section)
 
 
 def _unconverted(request: ExplainSubject) -> Iterator[Cause | Fact]:
