@@ -17,7 +17,7 @@ from dragoman_kit.offers import Nodes
 from dragoman_kit.wording import some
 from dragoman_network import _needs
 from dragoman_network._in_force import versions_in_force
-from dragoman_network._status import ADVICE, PROGRESSING, READY, in_own_words
+from dragoman_network._status import PROGRESSING, READY, in_own_words, not_ready_advice
 from dragoman_network._stored import Stored, has_lost_label, label_command
 from dragoman_network.translate import KEPT_ANNOTATION, translate_as_selected
 
@@ -143,4 +143,4 @@ def _not_ready(network: JsonObject) -> Iterator[Problem]:
     for condition in objects_at(network, "status", "conditions") if _is_observed(network) else ():
         if condition["type"] == READY and condition["reason"] not in (READY, PROGRESSING):
             message = f"network {network['metadata']['name']}: {condition['message']}"
-            yield Problem(reason="NetworkNotReady", message=message, advice=ADVICE)
+            yield Problem(reason="NetworkNotReady", message=message, advice=not_ready_advice(condition["reason"]))

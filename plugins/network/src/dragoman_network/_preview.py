@@ -10,7 +10,7 @@ from dataclasses import replace
 from functools import cached_property
 
 from dragoman_hookspecs import Consequence, InvalidConfig, JsonObject, ObjectKind, ObjectReader, PreviewChange
-from dragoman_kit import entries
+from dragoman_kit import entries, titles
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.kinds import NETWORKS
 from dragoman_kit.commands.namespace_change import NamespaceChange
@@ -216,16 +216,28 @@ class _Cluster:
 
     @cached_property
     def _devices(self) -> defaultdict[str, list[tuple[str, str]]]:
-        """The node and the name of each published device, by its entry."""
+        """The node and the title of each published device, by its entry."""
         devices = defaultdict(list)
         for node, device in self._published():
-            devices[text_at(device, "attributes", entries.ATTRIBUTE, "string")].append((node, device["name"]))
+            devices[text_at(device, "attributes", entries.ATTRIBUTE, "string")].append((node, _title(device)))
         return devices
 
     def _published(self) -> Iterator[tuple[str, JsonObject]]:
         for body in self._objects.list(kinds.RESOURCE_SLICES) or ():
             if body["spec"]["driver"] == self._driver:
                 yield from ((body["spec"]["pool"]["name"], device) for device in objects_at(body, "spec", "devices"))
+
+
+def _title(device: JsonObject) -> str:
+    """Return a device's name, or what it is on if that name is generated."""
+    name: str = device["name"]
+    if not titles.is_generated(name):
+        return name
+
+    def attribute(key: str) -> str:
+        return text_at(device, "attributes", key, "string")
+
+    return f"{attribute('deviceManager')} links on {titles.parent(attribute) or 'its parent'}"
 
 
 def _has_ranges(network: JsonObject) -> bool:

@@ -152,10 +152,11 @@ def served(body, **options):
     texts = {"deviceManager": "macvlan", "entry": translation.entries[0], "parentIfName": "eth1"}
     attributes = {key: {"string": text} for key, text in texts.items()} | {"parentMtu": {"int": 1500}}
     pool = {"name": "a", "generation": 1, "resourceSliceCount": 1}
-    spec = {"driver": DRIVER, "nodeName": "a", "pool": pool, "devices": [{"name": "mv", "attributes": attributes}]}
+    device = f"{translation.entries[0]}-mv"
+    spec = {"driver": DRIVER, "nodeName": "a", "pool": pool, "devices": [{"name": device, "attributes": attributes}]}
     yield named("resource.k8s.io/v1", "ResourceSlice", "a", spec=spec)
     status = {
-        "allocation": {"devices": {"results": [{"request": "net", "driver": DRIVER, "pool": "a", "device": "mv"}]}},
+        "allocation": {"devices": {"results": [{"request": "net", "driver": DRIVER, "pool": "a", "device": device}]}},
         "reservedFor": [{"resource": "pods", "name": "web", "uid": "web"}],
     }
     metadata = {"name": "web", "namespace": "default", "uid": "claim", "resourceVersion": "1"}
@@ -225,7 +226,7 @@ CHANGES = {
     "could not get them again: default/web": network(namespaces=["team"]),
     "the address range of network lan becomes stable": network(stable=True),
     "network two asks for macvlan devices of uplink0 on node a": network("two", ranges=[], parent="uplink0"),
-    "devices that network lan no longer offers on node a: mv": network(parent="uplink0"),
+    "devices that network lan no longer offers on node a: macvlan links on eth1": network(parent="uplink0"),
     "network own would not be served: the DeviceClass own is hand-written": network("own"),
 }
 
@@ -290,7 +291,8 @@ async def test_a_deletion_is_previewed_and_frees_a_name(cluster):
     assert (code, "Network lan: deleted\n  pods that use it: default/web\n" in output) == (1, True), output
     assert "stable addresses are lost unless a network of this name returns" in output
     assert "could not get them again: default/web" in output
-    assert "devices that network lan no longer offers on node a: mv" in output
+    assert "devices that network lan no longer offers on node a: macvlan links on eth1" in output
+    assert await run("config diff --delete dnet/lan") == (code, output)
 
     _, output = await run("config diff - --delete deviceclass/own", network("own", ranges=[]))
     assert "would not be served" not in output
@@ -322,6 +324,13 @@ async def test_status_has_a_row_for_each_network_and_says_why_one_is_not_ready(c
     assert rows == {"lan": (1, 253), "broken": (0, None), "new": (0, None)}
     assert "network broken: no node has eht1" in [problem["message"] for problem in view["problems"]]
     assert "network new has not been processed" in str(view["notes"])
+
+
+async def test_status_does_not_advise_correcting_a_network_whose_cable_is_out(cluster):
+    condition = {"type": "Ready", "status": "False", "reason": "Unhealthy", "message": "eth1 has no carrier"}
+    dead = network() | {"status": {"observedGeneration": 0, "conditions": [condition]}}
+    _, output = await cluster(dead)("status --cluster")
+    assert "eth1 has no carrier\n    -> the Network becomes ready by itself" in output
 
 
 async def test_a_bundle_has_the_networks_without_what_may_be_secret(cluster, tmp_path):

@@ -112,6 +112,8 @@ def _parse_deleted(reference: str, deletable: Sequence[ObjectKind]) -> tuple[Obj
     """Parse the ``KIND/NAME`` of ``--delete``. As for kubectl, the kind may be plural, and be followed by its group."""
     qualified_kind, _, name = reference.partition("/")
     word = qualified_kind.partition(".")[0].lower()
+    if word == "dnet":  # the short name that the manual uses
+        word = kinds.NETWORKS.plural
     for kind in deletable:
         if name and word in (kind.kind.lower(), kind.plural):
             return kind, name
