@@ -119,6 +119,15 @@ def test_a_running_pod_keeps_its_vlan_from_an_older_network():
     assert (node.refusal(GREEN), node.reports(blue)) == (None, True)
 
 
+@pytest.mark.parametrize("has_rows", [True, False], ids=["prepared", "not prepared"])
+def test_the_own_device_of_an_earlier_release_stays_beside_the_shared_ones(has_rows):
+    own = [Version("red", "macvlan", 7, may_share=False), Version("blue", "ipvlan", 8, may_share=False)]
+    versions = *own, RED, Version("blue", "ipvlan", 8)
+    node = Node(*versions, running=own if has_rows else ())
+    assert {device.name for device in node.devices} == {each.device.name for each in versions}
+    assert [(node.refusal(each), node.reports(each)) for each in versions] == [(None, False)] * 4
+
+
 def test_a_network_that_has_left_a_lost_vlan_works_while_its_old_fragment_is_kept():
     moved = Version("green", "macvlan", 9)
     node = Node(Version("blue", "ipvlan", 8), GREEN, moved)

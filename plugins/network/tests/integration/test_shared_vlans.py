@@ -71,6 +71,23 @@ async def test_sharing_starts_once_no_live_agent_is_old_and_goes_on_if_one_appea
         assert selected(world) == selected(world, "blue") != selected(world, "green")
 
 
+async def test_a_running_pod_keeps_the_fragment_of_its_own_device_when_sharing_starts(world):
+    report(world, "node", "0.1.8")
+    async with world.controller():
+        await world.settle(TAGGED)
+        await world.settle(TAGGED | {"vlan": 8}, "unused")
+        start_pod(world, "old", "lan", 7)
+        rank = ranks(world)[""]
+
+        report(world, "node", "0.1.9")
+        await world.until(lambda: ranks(world, "unused").keys() == {"8"})
+        assert selected(world) == selected(world, "unused")
+        assert ranks(world) == {"": rank, "7": rank}
+
+        world.api.delete("resourceclaims", "old", "a")
+        await world.until(lambda: ranks(world) == {"7": rank})
+
+
 async def test_a_former_vlan_stays_reserved_only_for_the_pods_that_have_it_and_a_new_one_asks_last(world):
     def links():
         (family,) = (each for each in text_string_to_metric_families(world.metrics()) if each.name.endswith("links"))
