@@ -263,6 +263,32 @@ async def test_a_taken_lease_is_declined(make_harness, machine):
 
 
 @pytest.mark.variation
+async def test_no_pod_gets_an_address_of_its_own_node_which_never_hears_the_probe(make_harness, machine):
+    lan = await start_lan(make_harness, machine)
+    take(lan, 1)
+    ip("address add 192.0.2.50/24 dev data0", "address add 2001:db8::50/64 dev data0 nodad")
+    ip("link add br0 up type bridge stp_state 1", "address add 198.51.100.50/24 dev br0")
+    lan.network("leased", {"type": "macvlan", "parent": "data0", "dhcp": True})
+    lan.network("static", {"type": "macvlan", "parent": "data0", "parameters": {"addresses": ["2001:DB8::0050/64"]}})
+    lan.network("bridged", {"type": "bridge", "parent": "br0", "parameters": {"addresses": ["198.51.100.50/24"]}})
+    taken = {
+        "leased": ("192.0.2.50", "data0"),
+        "static": ("2001:db8::50", "data0"),
+        "bridged": ("198.51.100.50", "br0"),
+    }
+
+    with contextlib.ExitStack() as stack:
+        with lan.machine.entered():
+            stack.enter_context(serving("eth0", Offer(address="192.0.2.50/24")))
+        for name, (address, link) in taken.items():
+            lan.pod(name, name)
+            await lan.waits(name, f"{address} is already used by this node, on its link {link}")
+
+    ip("address delete 2001:db8::50/64 dev data0")
+    await lan.harness.running("static")
+
+
+@pytest.mark.variation
 async def test_only_a_network_for_ipv6_or_for_outside_traffic_takes_an_advertised_default_route(make_harness, machine):
     lan = await start_lan(make_harness, machine)
     specs = {

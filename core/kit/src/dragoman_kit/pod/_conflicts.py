@@ -64,6 +64,8 @@ def probe(target: Netns, link: LinkInfo, addresses: Sequence[str], *, host_link:
     ``required`` stands for ``detectConflicts: true``. The probe then waits longer for answers, and raises
     ``DeviceError`` or ``OSError`` if the link cannot probe. Otherwise such a link goes without.
     """
+    _refuse_node_addresses(link, addresses, host_link)
+
     sender_netns, index = (netns.own(), host_link) if host_link else (target, link.index)
     if required:
         sender, seconds = _neighbours.ethernet_link(sender_netns, index), _neighbours.ROUND_SECONDS
@@ -85,6 +87,28 @@ def probe(target: Netns, link: LinkInfo, addresses: Sequence[str], *, host_link:
     if holders:
         address, mac = next(iter(holders.items()))
         raise AddressConflict(f"address {address} is already used by {mac} on the network of link {link.name}", holders)
+
+
+def _refuse_node_addresses(link: LinkInfo, addresses: Sequence[str], host_link: int | None) -> None:
+    """Raise ``AddressConflict`` if the host link that sends the probes has one of the addresses.
+
+    That is ``host_link``, or the parent of a macvlan link. It never receives these probes, so it cannot answer them.
+    """
+    index = host_link
+    if not index and link.kind == "macvlan" and link.lower_elsewhere:
+        _, index = link.lower_elsewhere
+    if not index:
+        return
+
+    with Netlink() as host:
+        sender = host.link_at(index)
+        if sender is None or not sender.mac:
+            return
+        of_node = {entry.get("local") or entry["address"] for entry in host.addresses(index)}
+    ips = (str(ipaddress.ip_interface(address).ip) for address in addresses)
+    if taken := [ip for ip in ips if ip in of_node]:
+        message = f"address {taken[0]} is already used by this node, on its link {sender.name}"
+        raise AddressConflict(message, dict.fromkeys(taken, sender.mac))
 
 
 def _holders(
