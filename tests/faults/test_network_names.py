@@ -175,7 +175,9 @@ async def check_output(node, said, *pods):
     said = {*said, *await reports(node, ()), *await signals.node_status(node), *await signals.cluster_status(node)}
     tables = [(name, *scope) for name in ("devices", "allocations", "status") for scope in ((), ("--cluster",))]
     explained = [("explain",), *(("explain", f"pod/{name}") for name in pods)]
-    shown = {command: (await node.run(*command)).out for command in (*tables, *explained)}
+    others = [("addresses",), ("config", "check", "--cluster")]
+    results = {command: await node.run(*command) for command in (*tables, *explained, *others)}
+    shown = {command: result.out + result.err for command, result in results.items()}
 
     said.update(line for text in shown.values() for line in text.splitlines())
     generated = sorted(line for line in said if GENERATED.search(line))

@@ -25,7 +25,7 @@ from dragoman_allocator.cel.reads import Selection
 from dragoman_allocator.objects import ClaimDevices, DeviceClass, DeviceSelector, DeviceSubRequest, ExactRequest
 from dragoman_hookspecs import ConfigWarning, Fault, JsonObject
 from dragoman_hookspecs.rules import INTERFACE_NAME_BYTES
-from dragoman_kit import link_names
+from dragoman_kit import link_names, titles
 from dragoman_kit.json_access import list_at
 from dragoman_kit.schema import below
 
@@ -65,6 +65,11 @@ class Request:
     """The name that its link gets in the pod; empty if none is set or no link is added."""
     others: Sequence[str]
     """The names of the claim's other requests, of any driver."""
+
+    @property
+    def title(self) -> str:
+        """What messages call it."""
+        return titles.request(self.name, self.device_class)
 
     @property
     def interfaces(self) -> list[str]:
@@ -275,9 +280,12 @@ def _name_errors(request: Request, earlier: Sequence[Request], taken: Sequence[s
             return
         # The name as written is checked with the parameters. Only those derived for further devices are checked here.
         if name != request.new_interface and len(name) > INTERFACE_NAME_BYTES:
-            yield Fault("podIfName", f"a device of request {request.name} would be {name}, which is too long a name")
+            yield Fault("podIfName", f"a device of {request.title} would be {name}, which is too long a name")
             return
         if other := next((previous for previous in earlier if name in previous.interfaces), None):
+            both = f"requests {other.name} and {request.name}"
+            if titles.OF_LIMIT.fullmatch(request.name):
+                both = f"{other.title} and {request.title}"
             advice = "give each its own, or write {n} for a number"
-            yield Fault("podIfName", f"requests {other.name} and {request.name} would both be {name}; {advice}")
+            yield Fault("podIfName", f"{both} would both be {name}; {advice}")
             return
