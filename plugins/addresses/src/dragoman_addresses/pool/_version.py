@@ -35,8 +35,8 @@ def check_retired(request: AssignAddresses, pool: Pool, all_pools: Callable[[], 
         return
 
     own = _bare_addresses(pool)
-    for other in (stored.pool for stored in all_pools()):
-        is_independent = isinstance(other, Pool) and not other.retired and other.network != pool.network
+    for other in (stored.pool for stored in all_pools() if isinstance(stored.pool, Pool)):
+        is_independent = not other.retired and other.network != pool.network
         if is_independent and _may_share_wire(pool, other) and own & _bare_addresses(other):
             # The other pool may be another tenant's, so the pod's event does not name it.
             raise DeviceError(
