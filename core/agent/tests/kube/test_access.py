@@ -29,22 +29,6 @@ def test_the_typed_models_of_the_official_client_are_not_imported(tmp_path):
     assert not [name for name in imported if name.startswith(("kubernetes.client.models.", "kubernetes.client.api."))]
 
 
-@pytest.mark.variation
-def test_the_lean_import_defers_the_libraries_of_unused_features_and_changes_no_later_import(tmp_path):
-    (tmp_path / "config").write_text(kubeconfig())
-    program = f"""
-from dragoman.kube.client import lean_import
-lean_import.import_official_client()
-import colorsys
-{PROGRAM}
-from kubernetes.config import kube_config
-assert kube_config.OAuth2Session.__name__ == "OAuth2Session"
-"""
-    imported = set(subprocess.check_output([sys.executable, "-c", program, tmp_path / "config"], text=True).split())
-    assert {"kubernetes.client.rest", "colorsys"} <= imported
-    assert imported.isdisjoint({"requests", "oauthlib", "websocket"})
-
-
 def kubeconfig(user: str = "{token: t}", server: str = '"http://127.0.0.1:1"') -> str:
     return (
         f"{{current-context: x, clusters: [{{name: c, cluster: {{server: {server}}}}}], "

@@ -55,7 +55,7 @@ class _LazyInit(SourceFileLoader):
 class _LazySubmodules(SourceFileLoader):
     """Lets a subpackage import its modules at first use.
 
-    Programs write ``kubernetes.client.rest.ApiException`` after a mere ``import kubernetes``, which used to load it.
+    Programs write ``kubernetes.client.rest.ApiException`` after a mere ``import kubernetes``.
     """
 
     @override

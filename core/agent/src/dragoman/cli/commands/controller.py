@@ -11,7 +11,6 @@ from dragoman.cli import descriptors, malloc
 from dragoman.cli.options import Options
 from dragoman.controller.host import ControllerHost
 from dragoman.controller.leader_election import Lease
-from dragoman.kube.client import lean_import
 from dragoman.kube.client.access import Access
 from dragoman.plugins import PluginSet, PluginState, Sections, StartupRefused, contexts, load
 from dragoman.plugins.from_images import image_distributions
@@ -63,7 +62,6 @@ def controller(
     """
     if lease_namespace and (error := dns_label(lease_namespace)):  # ``dns_label`` returns what is wrong with a name
         raise click.BadParameter(error, param_hint="--lease-namespace")
-    lean_import.import_official_client()
     settings = cluster_wide.load(options.source)
     logs.configure("debug" if options.debug else settings.logging.level, settings.logging.format)
     logs.enable_stack_dumps()
