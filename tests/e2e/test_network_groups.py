@@ -128,3 +128,25 @@ async def test_a_pod_keeps_its_link_and_address_through_a_relabelling_and_a_rebo
     await harness.start()
     await harness.until(lambda: "running" in harness.container("old"), "the pod runs again")
     assert harness.pod_links("old")["lan"].addresses == before.addresses
+
+
+async def test_a_pod_that_was_placed_before_a_relabelling_is_told_to_be_recreated(make_harness):
+    async def relabel(_pod):
+        (body,) = harness.api.list("nodes")
+        harness.api.update(body | {"metadata": body["metadata"] | {"labels": {"rack": "b"}}})
+        await harness.until(lambda: "uplink1" in str(harness.published()), "the node offers its group's parent")
+
+    groups = [{"values": ["b"], "parent": "uplink1"}]
+    spec = {"type": "macvlan", "parent": UPLINK, "groupBy": "rack", "groups": groups}
+    harness = await make_harness()
+    kernel.create_uplinks(["uplink1"])
+    harness.apply(*translate({"metadata": {"name": "lan"}, "spec": spec}, DRIVER).objects)
+    await harness.start()
+    harness.node.pods.components.before_prepare = relabel
+    harness.apply(pod("app", "lan"))
+
+    await harness.until(lambda: bool(harness.events("app", "FailedPrepare")), "the pod is refused")
+    told = harness.events("app", "FailedPrepare")[0]
+    assert "the device of network lan" in told
+    assert "the node's labels have changed" in told
+    assert told.endswith("recreate the pod")

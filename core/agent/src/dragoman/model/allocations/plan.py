@@ -230,12 +230,19 @@ def _check_enforced(
 
 def _find(claim: Claim, result: AllocationResult, pool: str, find: Callable[[str], Known | None]) -> Known:
     known = find(result.device) if result.pool == pool else None
-    if known is None:
+    if known is not None:
+        return known
+
+    advice = "if it does not return, recreate the pod"
+    if result.pool == pool and titles.is_generated(result.device):
         raise UnusableClaim(
-            f"{_result_title(result)} of pool {result.pool}, allocated to {claim.ref}, is not on this node "
-            f"(pool {pool}), or its device manager is not running; see 'dragoman devices' and 'dragoman plugins'"
+            f"{_result_title(result)}, allocated to {claim.ref}, has left this node: its parent is gone, the node's "
+            f"labels have changed, or its device manager is not running; see 'dragoman status {pool}'; {advice}"
         )
-    return known
+    raise UnusableClaim(
+        f"{_result_title(result)} of pool {result.pool}, allocated to {claim.ref}, is not on this node (pool {pool}), "
+        f"or its device manager is not running; see 'dragoman devices' and 'dragoman plugins'; {advice}"
+    )
 
 
 def _plan(
