@@ -50,3 +50,16 @@ def test_a_network_is_shown_with_its_own_nodes_pods_and_policies():
 
         listed = json.loads(dragoman(node, "addresses", "--network", "lan", "-o", "json").stdout)
         assert [(row["pod"], row["address"]) for row in listed] == [("on-lan", address)]
+
+
+def test_a_network_names_the_pod_that_its_node_refuses_and_the_cause():
+    closed, pod, _policy = network("lan", "203.0.113.0/28")
+    closed["spec"]["namespaces"] = ["finance"]
+    with terminal("Ctrl-C") as node:
+        node.until(node.devices)
+        node.apply(closed, pod)
+        node.until(lambda: "PrepareFailed" in dragoman(node, "status", "--cluster").stdout)
+
+        (row,) = json.loads(dragoman(node, "explain", "network", "lan", "-o", "json").stdout)["waiting"]["items"]
+        assert (row["namespace"], row["pod"]) == ("default", "on-lan")
+        assert "namespace default is not among the namespaces" in row["cause"]

@@ -7,6 +7,8 @@ import contextlib
 from collections import Counter
 from collections.abc import Iterator, Sequence, Set
 from dataclasses import replace
+from operator import itemgetter
+from typing import Final
 
 from dragoman_allocator import quantity
 from dragoman_hookspecs import ExplainNetwork, InvalidConfig, JsonObject, ObjectKind, Section
@@ -19,6 +21,7 @@ from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.offers import Need, usable_offers
+from dragoman_kit.reports import NodeReport
 from dragoman_kit.wording import some
 from dragoman_network import _needs
 from dragoman_network._in_force import versions_in_force
@@ -26,9 +29,11 @@ from dragoman_network._status import in_own_words
 from dragoman_network._stored import Stored, by_key
 from dragoman_network.translate import Translation, translate_as_selected
 
+_BY_POD: Final = itemgetter("namespace", "pod")
+
 
 def describe(request: ExplainNetwork) -> Iterator[Section]:
-    """Yield the sections ``nodes``, ``pods`` and ``free``."""
+    """Yield the sections ``nodes``, ``pods`` and ``free``, and ``waiting`` if placed pods have no link."""
     name = request.network["metadata"]["name"]
     stored = versions_in_force(request.objects, request.driver).get(name) or Stored(name, {})
     listed = request.objects.list(kinds.CONFIG_FRAGMENTS) or ()
@@ -46,7 +51,7 @@ def describe(request: ExplainNetwork) -> Iterator[Section]:
 
     survey = Survey(request.objects, request.driver)
     yield _nodes(request, survey, needs, written)
-    yield _pods(request, name)
+    yield from _pods(request, name)
     yield _free(request, survey, needs, stored)
 
 
@@ -79,11 +84,12 @@ def _nodes(request: ExplainNetwork, survey: Survey, needs: Sequence[Need], writt
     return Section(key="nodes", summary=f"{len(parents)}/{len(rows)} offer it", rows=rows)
 
 
-def _pods(request: ExplainNetwork, name: str) -> Section:
+def _pods(request: ExplainNetwork, name: str) -> Iterator[Section]:
     if unknown := _unknown(request, "pods", kinds.RESOURCE_CLAIMS):
-        return unknown
+        yield unknown
+        return
     rows: list[JsonObject] = []
-    waiting = 0
+    waiting: list[JsonObject] = []
     for claim in request.objects.list(kinds.RESOURCE_CLAIMS) or ():
         if name not in device_classes(claim):
             continue
@@ -92,15 +98,35 @@ def _pods(request: ExplainNetwork, name: str) -> Section:
         results = objects_at(claim, "status", "allocation", "devices", "results")
         nodes = {text_at(each, "device"): text_at(each, "pool") for each in results}
         devices = [device for device in reported_devices(claim, request.driver) if device.device_class == name]
-        waiting += bool(pods and not devices)
+        if pods and not devices:
+            waiting.append(claim)
         for device in devices:
             pod = pods.get(device.pod_uid) or next(iter(pods.values()), "")
             place = {"namespace": namespace, "pod": pod, "node": nodes.get(device.name, "")}
             rows.append(place | {"interface": device.interface, "addresses": list(device.ips)})
 
     count = len({(row["namespace"], row["pod"]) for row in rows})
-    summary = f"{count} with a link, and {waiting} without" if waiting else str(count or "none")
-    return Section(key="pods", summary=summary, rows=sorted(rows, key=lambda row: (row["namespace"], row["pod"])))
+    summary = f"{count} with a link, and {len(waiting)} without" if waiting else str(count or "none")
+    yield Section(key="pods", summary=summary, rows=sorted(rows, key=_BY_POD))
+    if waiting:
+        yield _waiting(request, waiting)
+
+
+def _waiting(request: ExplainNetwork, claims: Sequence[JsonObject]) -> Section:
+    """List the pods of claims that are not prepared, with the causes that their nodes report."""
+    reports = NodeReport.all_in(request.objects.list(kinds.NODE_REPORTS) or (), request.driver)
+    problems = (problem for report in reports for problem in report.problems)
+    causes = {problem.claim_uid: problem.message for problem in problems if problem.claim_uid}
+    rows: list[JsonObject] = [
+        {
+            "namespace": text_at(claim, "metadata", "namespace"),
+            "pod": text_at(pod, "name"),
+            "cause": causes.get(text_at(claim, "metadata", "uid"), ""),
+        }
+        for claim in claims
+        for pod in objects_at(claim, "status", "reservedFor")
+    ]
+    return Section(key="waiting", summary="dragoman explain pod NAME says what helps", rows=sorted(rows, key=_BY_POD))
 
 
 def _free(request: ExplainNetwork, survey: Survey, needs: Sequence[Need], stored: Stored) -> Section:
