@@ -22,5 +22,5 @@ def warnings(reports: Iterable[Manifest]) -> Iterator[tuple[Manifest, ConfigWarn
         report, problem = by_node[first]
         parts = [f"{reason}: {problem.message}", problem.advice]
         if others:
-            parts.append(f"also reported by {some(others)}")
+            parts.append(f"a problem of this kind is also reported by {some(others)}")
         yield report, ConfigWarning("", "; ".join(filter(None, parts)))
