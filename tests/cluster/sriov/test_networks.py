@@ -106,7 +106,7 @@ def test_vlan_networks_that_share_a_device_carry_packets_and_stay_apart(site):
     results = [claim["status"]["allocation"]["devices"]["results"] for claim in site.api.list("ResourceClaim")]
     assert (len(results), len({result["device"] for (result,) in results})) == (4, 1)
     assert set(site.published()) <= devices  # those of an earlier test may have gone meanwhile
-    assert not [event for event in site.api.list("Event") if "does not serve DeviceClass green" in event["message"]]
+    assert "does not serve DeviceClass green" not in str(site.api.list("Event"))
 
     second = {name: address(site.link(name, f"{name}-2")) for name in ("red", "green")}
     site.ping("red-1", router(RED))  # across the wire, with its tag
