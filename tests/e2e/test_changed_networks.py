@@ -59,8 +59,9 @@ async def test_status_and_explain_name_the_pods_with_the_old_settings_until_they
     assert (await harness.show("status", "--cluster"))["problems"] == []
 
 
+@pytest.mark.parametrize("failed_writes", [0, 5])
 async def test_a_renamed_definition_assigns_a_running_pod_s_address_only_when_that_pod_has_ended(
-    make_harness, tmp_path
+    make_harness, tmp_path, failed_writes
 ):
     def apply(name):
         ipam = {"type": "host-local", "subnet": "198.51.100.0/24", "rangeStart": address, "rangeEnd": address}
@@ -73,6 +74,10 @@ async def test_a_renamed_definition_assigns_a_running_pod_s_address_only_when_th
         apply("lan")
         await harness.running("lan")
 
+        if failed_writes:  # The old pool is then retired late.
+            (pool,) = (body["metadata"]["name"] for body in harness.api.list("addresspools"))
+            harness.api.faults.spare(verb="update", path=f"addresspools/{pool}/status", count=10**6)
+            harness.api.faults.fail(409, verb="update", path=f"addresspools/{pool}", count=failed_writes)
         harness.api.delete("network-attachment-definitions", "lan", "default")
         apply("office")
         await harness.until(
