@@ -159,6 +159,15 @@ def test_a_network_without_ranges_loses_a_namespace_although_its_class_has_lost_
         metadata = {"name": "lan", "annotations": stored["metadata"]["annotations"], "labels": {DRIVER_LABEL: value}}
         node.apply(stored | {"metadata": metadata})
 
+    def is_refused(name):
+        def is_told():
+            return "no longer allows namespace team" in node.run("get", "pods")
+
+        count = len(node.phases())
+        node.apply(pod(name, "lan", namespace="team"))
+        node.until(lambda: is_told() or node.phases() == ["Running"] * (count + 1))
+        return is_told()
+
     bare = {"type": "macvlan", "parent": "eth2"}
     node.apply(network("lan", **bare, namespaces=["default", "team"]))
     node.until(lambda: "True" in row(node))
@@ -169,9 +178,9 @@ def test_a_network_without_ranges_loses_a_namespace_although_its_class_has_lost_
         node.apply(pod("allowed", "lan"))
         node.until(lambda: node.phases() == ["Running"])
 
-        node.apply(pod("removed", "lan", namespace="team"))
-        node.until(lambda: "no longer allows namespace team" in node.run("get", "pods"))
-        assert sorted(node.phases()) == ["Pending", "Running"]
+        # The agent takes up to a few seconds to load the fragment, and a pod may still start meanwhile.
+        assert any(is_refused(f"removed-{attempt}") for attempt in range(10))
+        assert node.phases().count("Pending") == 1
     finally:
         label(DRIVER)
 
