@@ -18,7 +18,7 @@ _LAZY_MODULES: Final = frozendict(
         "kubernetes": ("kubernetes",),  # ``from . import stream``
         "kubernetes.client.api_client": ("dateutil.parser", "multiprocessing.pool"),
         "kubernetes.config.kube_config": ("oauthlib.oauth2", "requests_oauthlib"),
-        # It is part of an import cycle, which the package enters elsewhere.
+        # Breaks an import cycle, which fails if a plugin imports this module first.
         "pyroute2.netlink.rtnl.iprsocket": ("pyroute2.iproute.ipmock",),
     }
 )

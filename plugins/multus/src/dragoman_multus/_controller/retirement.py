@@ -28,7 +28,7 @@ class Retirements:
             index.listeners.append(self._update)
 
     def must_wait(self, wanted: Iterable[JsonObject], stored: Iterable[JsonObject]) -> bool:
-        """Return whether a definition's objects would bring a pool into use that overlaps one of these."""
+        """Return whether a definition's objects would bring a pool into use that overlaps a deleted definition's."""
         in_use = {pool["metadata"]["name"] for pool in _active_pools(stored)}
         new = _subnets(pool for pool in _active_pools(wanted) if pool["metadata"]["name"] not in in_use)
         if not new:
