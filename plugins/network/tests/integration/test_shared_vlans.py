@@ -81,7 +81,7 @@ async def test_a_running_pod_keeps_the_fragment_of_its_own_device_when_sharing_s
 
         report(world, "node", "0.1.9")
         await world.until(lambda: ranks(world, "unused").keys() == {"8"})
-        assert selected(world) == selected(world, "unused")
+        await world.until(lambda: selected(world) == selected(world, "unused"))
         assert ranks(world) == {"": rank, "7": rank}
 
         world.api.delete("resourceclaims", "old", "a")
