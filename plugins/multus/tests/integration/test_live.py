@@ -85,6 +85,39 @@ async def test_only_the_old_fragment_whose_device_a_claim_has_stays(world):
             await world.until(lambda parent=parent: world.parents() == ["eth1", parent])
 
 
+@pytest.mark.variation
+async def test_a_fragment_with_only_a_node_tag_stays_for_the_claims_that_have_the_tag(world):
+    def define(zone):
+        keys = {"resourceName": "example.com/fast", "nodeSelector": f"zone={zone}"}
+        world.define({"type": "sriov"}, **{f"k8s.v1.cni.cncf.io/{key}": value for key, value in keys.items()})
+
+    def zones():
+        selectors = (each["spec"].get("nodeSelector") for each in world.api.list("configfragments"))
+        return sorted(selector["matchLabels"]["zone"] for selector in selectors if selector)
+
+    define("a")
+    template = world.pod("web", "default/lan")
+    async with world.controller(resources=("example.com/fast",), count_vfs="never"):
+        await world.until(lambda: world.names(TEMPLATES))
+        world.offer("node")
+        resource_slice = world.api.get("resourceslices", "node")
+        (tag,) = resource_slice["spec"]["devices"]
+        resource_slice["spec"]["devices"].append({"name": "vf", "attributes": {"resourceName": {"string": "fast"}}})
+        world.api.update(resource_slice)
+
+        claim = world.claim("web")
+        requests = world.api.get(TEMPLATES, template, "a")["spec"]["spec"]["devices"]["requests"]
+        results = [
+            {"request": request["name"], "driver": DRIVER, "pool": "node", "device": device}
+            for request, device in zip(requests, ("vf", tag["name"]), strict=True)
+        ]
+        world.api.update_status(claim | {"status": {"allocation": {"devices": {"results": results}}}})
+
+        for zone in "bc":
+            define(zone)
+            await world.until(lambda zone=zone: zones() == ["a", zone] and world.kept() == ["ConfigFragment"])
+
+
 async def test_generated_objects_are_repaired_and_those_of_others_left_alone(world):
     foreign = {"apiVersion": "resource.k8s.io/v1", "kind": "DeviceClass", "metadata": {"name": "multus.default.lan"}}
     world.api.create(foreign | {"spec": {}})
