@@ -1,16 +1,18 @@
 """Fixed addresses, requested ones beside the ranges, and the stable addresses of DaemonSets, on several nodes."""
 
+import time
 from dataclasses import replace
 
 import pytest
 
-from dragoman_addresses.pool._reservations import RESERVATIONS
+from dragoman_addresses.pool._identity import blank_reservation
+from dragoman_addresses.pool._reservations import RESERVATIONS, Owner
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import DeviceError
 from dragoman_kit.pools.fixed import EXEMPT_LABEL
-from tests.objects.addresses import NODES, address_pool
+from tests.objects.addresses import NODES, address_pool, node_object
 
-from .world import OWNER, PODS, identity, until
+from .world import DRIVER, OWNER, PODS, Filtered, identity, until
 
 LAN = f"{POOLS}/lan"
 DAEMON_SETS = "/apis/apps/v1/namespaces/shop/daemonsets"
@@ -263,6 +265,23 @@ def test_a_daemon_sets_pod_keeps_its_address_until_its_node_or_the_daemon_set_is
     until(lambda: [each["spec"]["owner"]["node"] for each in world.api.list(RESERVATIONS)] == ["a"], "b's is freed")
     world.api.delete(f"{DAEMON_SETS}/agent")
     until(lambda: not world.api.list(RESERVATIONS), "a's is freed")
+
+
+@pytest.mark.variation
+def test_the_controller_polls_at_a_limited_rate_for_a_daemon_set_that_has_left_many_nodes(world):
+    daemon_set(world)
+    nodes = [f"node-{number}" for number in range(40)]
+    for node in nodes:
+        world.api.create(NODES, node_object(node))
+        blank_reservation(DRIVER, "stable", "shop", Owner(kind="DaemonSet", name="agent", node=node), "").write(
+            world.api
+        )
+
+    world.api, start_time = Filtered(world.api), time.monotonic()
+    world.controller(retention_seconds=1)
+    until(lambda: world.api.count("list", PODS) >= len(nodes) + 30, "30 owners are polled again")
+
+    assert time.monotonic() - start_time > 2.5
 
 
 def test_the_pods_of_a_daemon_set_with_max_surge_get_ordinary_addresses(world):

@@ -42,7 +42,9 @@ from dragoman_kit.pools import ipset
 from dragoman_kit.wording import some
 
 _OWNER_SECONDS = 30.0
-"""The time between two reads of an unused reservation's owner. Those are few, so their kinds are not worth a watch."""
+"""The time between two reads of an unused reservation's owner. Most clusters have too few of those for a watch."""
+_OWNERS_PER_SECOND = 10
+"""Lengthens that time if there are many, as after a DaemonSet has left thousands of nodes."""
 
 
 class _ReservationRef(NamedTuple):
@@ -77,6 +79,8 @@ class Reservations:
         """The reservations' blocks, by the name of the reservation and then of the block."""
         self._missing: dict[str, _Missing] = {}
         """By the name of the reservation."""
+        self._polled: set[str] = set()
+        """The reservations that wait for the next read of their owner."""
         self._queue = WorkQueue(self._reconcile, context.logger, workers=2)
         self._report_queue: WorkQueue[str] = WorkQueue(self._report_missing_pools, context.logger)
         self.queues = [self._queue, self._report_queue]
@@ -135,6 +139,7 @@ class Reservations:
         blocks = list(self._blocks.get(name, {}).copy().values())
         self._match_blocks(name, reservation, blocks)
         was_missing = self._missing.pop(name, None)
+        self._polled.discard(name)
         if reservation is None:
             return
 
@@ -245,7 +250,9 @@ class Reservations:
             unwanted = not reservation.is_restored or find_pod(self._cluster, namespace, owner.instance) is None
 
         if not unwanted or waited < retention:
-            self._queue.add(reservation.name, after=min(max(retention, 1), _OWNER_SECONDS))
+            self._polled.add(reservation.name)
+            pause = min(max(retention, 1), _OWNER_SECONDS)
+            self._queue.add(reservation.name, after=max(pause, len(self._polled) / _OWNERS_PER_SECOND))
         else:
             reservation.delete_if_unused(self._cluster)
         return unwanted
