@@ -19,6 +19,7 @@ from dragoman_kit.wording import as_utf8
 
 __all__ = [
     "HOST_ADDRESS",
+    "KEPT_ANNOTATION",
     "NAMESPACES_ANNOTATION",
     "NETWORK_ANNOTATION",
     "NETWORK_ENTRY",
@@ -48,6 +49,8 @@ _GENERATED: Final = "multus."
 """Begins the name of each DeviceClass and ConfigFragment that is generated from a definition."""
 NETWORK_ANNOTATION: Final = "network.dragoman.dev/network"
 """On a class, pool or fragment that is generated from a Network: that Network's name."""
+KEPT_ANNOTATION: Final = "network.dragoman.dev/kept-for-claims-until"
+"""On a Network's outdated fragment or pool: the creation time of the newest claim that may use it."""
 NAMESPACES_ANNOTATION: Final = "network.dragoman.dev/namespaces"
 """On a Network's fragment: the only namespaces that may still use it, separated by commas. A lone comma means none.
 

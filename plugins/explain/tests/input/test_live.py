@@ -4,9 +4,12 @@ from pathlib import Path
 
 import pytest
 
+from dragoman_explain._input.nearby import Nearby
 from dragoman_explain._input.release import features, release_of
 from dragoman_explain._model.store import Unusable
+from dragoman_hookspecs import api_path
 from plugins.explain.tests.cluster_folder import (
+    DRIVER,
     Json,
     claim,
     device,
@@ -19,6 +22,7 @@ from plugins.explain.tests.cluster_folder import (
     slice_,
 )
 from plugins.explain.tests.live_cluster import GROUP, Server, cluster, connecting
+from plugins.explain.tests.running_pod import link, node_report, world
 
 
 def test_a_claim_of_a_cluster_is_explained() -> None:
@@ -138,3 +142,32 @@ def test_a_namespace_that_cannot_exist_is_a_usage_error(namespace):
     result = run("pod/web", "-n", namespace, connect=connecting(server))
     assert (result.exit_code, server.read) == (2, [])
     assert "is not a DNS label" in result.stderr
+
+
+@pytest.mark.parametrize("is_large", [False, True])
+@pytest.mark.parametrize(("renewed", "is_advised"), [("2026", False), ("2999", True)])
+def test_a_pod_with_a_dead_link_is_sent_only_to_a_node_whose_agent_reports(monkeypatch, renewed, is_advised, is_large):
+    monkeypatch.setattr(Nearby, "_has_many_nodes", is_large)
+    attached = link("192.0.2.7/24", data={"attachment": {"podName": "web", "attached": {}}})
+    owners = [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web", "uid": "uid-set", "controller": True}]
+    taints = [{"key": f"{DRIVER}/unhealthy", "effect": "NoSchedule"}]
+    web, mine, own, *_ = world(attached, taints=taints, ownerReferences=owners)
+    mine["metadata"]["generateName"] = "web-"
+    spare = slice_(
+        device("d1"), name="b", of="node-b", pool={"name": "node-b", "generation": 1, "resourceSliceCount": 1}
+    )
+    report = node_report(name="node-b")
+    report["status"]["renewTime"] = f"{renewed}-01-01T00:00:00Z"
+
+    server = cluster(resourceclaims=[mine], resourceslices=[own, spare], nodes=[node(), node("node-b")])
+    server.lists["/api/v1/namespaces/default/pods"] = [web]
+    server.lists[f"{GROUP}/v1/namespaces/default/resourceclaims"] = [mine]
+    server.objects |= {"/api/v1/namespaces/default/pods/web": web, "/api/v1/nodes/node-a": node()}
+    server.objects[f"{GROUP}/v1/namespaces/default/resourceclaims/mine"] = mine
+    selection = {"metadata.name": f"node-b.{DRIVER}"} if is_large else None
+    server.lists[api_path("/apis/dragoman.dev/v1alpha1/nodereports", fields=selection)] = [report]
+
+    answer = run("pod/web", "--driver", DRIVER, connect=connecting(server)).stdout
+
+    assert "net1 is unhealthy" in answer
+    assert ("node node-b can give it a healthy link" in answer) == is_advised

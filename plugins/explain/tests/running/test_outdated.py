@@ -5,10 +5,15 @@ import cProfile
 import pytest
 
 from dragoman_allocator.cel import Program
+from dragoman_explain._outdated.agents import Agents
+from dragoman_explain._outdated.devices import Catalog
 from dragoman_explain._outdated.findings import move_away, problems
 from dragoman_explain._outdated.survey import Survey
+from dragoman_explain._waiting.allocation_text import excludes
 from dragoman_hookspecs import ExplainStatus, Fault, ParameterFindings
+from dragoman_kit.networks import KEPT_ANNOTATION
 from plugins.explain.tests.cluster_folder import DRIVER, device, device_class, held, node, pod, slice_
+from plugins.explain.tests.running_pod import node_report
 
 POOL = {"addressFrom": {"pool": "lan"}}
 SMALL = {"cidr": "192.0.2.0/29", "gateway": "192.0.2.1"}
@@ -383,6 +388,11 @@ TAINT = {"key": "k", "effect": "NoSchedule"}
 ON_DISK = {"volumes": [{"persistentVolumeClaim": {"claimName": "data"}}]}
 
 
+def survey_of(objects, slices):
+    agents = Agents(objects, DRIVER, lambda _: (), None)
+    return Survey(objects, DRIVER, lambda *_: slices, lambda *_, **__: ParameterFindings(), agents)
+
+
 def volume(zone):
     terms = [{"matchExpressions": [{"key": "zone", "operator": "In", "values": [zone]}]}]
     spec = {"nodeAffinity": {"required": {"nodeSelectorTerms": terms}}}
@@ -415,7 +425,7 @@ def test_a_pod_with_a_dead_link_is_to_be_deleted_only_if_it_would_run_elsewhere(
     nodes = [node("p", zone="a"), node("q", zone="b") | {"spec": other_node}]
     slices = [on_parent(1500, taints=[TAINT]), on_parent(1500, "q")]
     objects = Listed([claim, body, nic({}), *nodes, *more])
-    survey = Survey(objects, DRIVER, lambda *_: slices, lambda *_, **__: ParameterFindings())
+    survey = survey_of(objects, slices)
 
     said = move_away(survey, "default/old")
 
@@ -433,7 +443,7 @@ def test_a_pod_with_a_limit_is_not_sent_to_a_kubelet_that_would_fail_it(kubelet,
     other = node("q") | {"status": {"nodeInfo": {"kubeletVersion": kubelet}}}
     slices = [on_parent(1500, taints=[TAINT]), on_parent(1500, "q")]
     objects = Listed([claim, body, nic({}), node("p"), other])
-    survey = Survey(objects, DRIVER, lambda *_: slices, lambda *_, **__: ParameterFindings())
+    survey = survey_of(objects, slices)
 
     assert bool(move_away(survey, "default/old")) == moves
 
@@ -445,6 +455,78 @@ def test_a_replacement_is_found_beyond_a_dead_rack():
     dead, healthy = ["p", *(f"p{index}" for index in range(40))], [f"q{index}" for index in range(40)]
     slices = [on_parent(1500, name, taints=[TAINT]) for name in dead] + [on_parent(1500, name) for name in healthy]
     objects = Listed([claim, body, nic({}), *map(node, dead + healthy)])
-    survey = Survey(objects, DRIVER, lambda *_: slices, lambda *_, **__: ParameterFindings())
+    survey = survey_of(objects, slices)
 
     assert move_away(survey, "default/old").startswith("delete the pod")
+
+
+def replica(name, host, **spec):
+    """Return a pod of a ReplicaSet, its claim and its node, on which the only device is dead."""
+    claim, body = running({"vlan": 100}, pod=name, had={"entry": "network-nic-0123456789"}), pod(name, **spec)
+    claim["metadata"]["generateName"] = f"{name}-"
+    for result in (*claim["status"]["devices"], *claim["status"]["allocation"]["devices"]["results"]):
+        result["pool"] = host
+    body["metadata"]["ownerReferences"] = [{"kind": "ReplicaSet", "controller": True}]
+    return claim, body, node(host, host=host), on_parent(1500, host, taints=[TAINT])
+
+
+def advised(*objects):
+    return [problem.advice.partition(";")[0].partition(" running,")[0] for problem in reported(*objects)]
+
+
+@pytest.mark.parametrize(
+    ("links", "expected"),
+    [
+        ("2", ["recreate the pods default/a, default/b", "keep pod default/c"]),
+        ("3", ["recreate the pods default/a, default/b, default/c"]),
+    ],
+)
+def test_a_free_link_is_promised_to_only_one_pod(links, expected):
+    spare = on_parent(1500, "q", allowMultipleAllocations=True, capacity={"links": {"value": links}})
+    pods = [body for name in "abc" for body in replica(name, f"of-{name}")]
+    assert advised(nic({"vlan": 200}), node("q"), spare, *pods) == expected
+
+
+@pytest.mark.parametrize(("renewed", "expected"), [("2026", "keep"), ("2999", "recreate")])
+def test_a_node_whose_agent_has_stopped_reporting_takes_no_replacement(renewed, expected):
+    report = node_report(name="q")
+    report["status"]["renewTime"] = f"{renewed}-01-01T00:00:00Z"
+    objects = nic({"vlan": 200}), node("q"), on_parent(1500, "q"), report, *replica("a", "p")
+    assert advised(*objects) == [f"{expected} pod default/a"]
+
+
+@pytest.mark.parametrize(("annotations", "expected"), [({}, "keep"), ({KEPT_ANNOTATION: "2026"}, "recreate")])
+def test_a_pod_is_kept_if_a_node_has_the_device_but_refuses_the_version_in_force(annotations, expected):
+    name = "network.nic.0123456789"
+    fragment = {"kind": "ConfigFragment", "metadata": {"name": name, "annotations": annotations}}
+    report = node_report(name="p")
+    report["status"]["withheld"] = [{"cause": "VLAN 200 is used by network blue", "entries": [name]}]
+    claim, *_ = replica("a", "p")
+    assert advised(claim, nic({"vlan": 200}), on_parent(1500), fragment, report) == [f"{expected} pod default/a"]
+
+
+@pytest.mark.parametrize("in_pool", [False, True])
+@pytest.mark.parametrize(("team", "expected"), [("red", "recreate"), ("blue", "keep")])
+def test_a_pod_is_kept_if_its_namespace_has_lost_its_label(team, expected, in_pool):
+    namespace = {"kind": "Namespace", "metadata": {"name": "default", "labels": {"team": team}}}
+    access = {"namespaceSelector": {"matchLabels": {"team": "red"}}}
+    edited = (
+        (nic(POOL | {"vlan": 7}), pool(SMALL, **access)) if in_pool else (nic(POOL | {"vlan": 7} | access), pool(SMALL))
+    )
+    assert advised(running(POOL), namespace, *edited) == [f"{expected} pod default/old"]
+
+
+def test_the_search_for_other_nodes_is_bounded_and_reads_the_devices_once(monkeypatch):
+    monkeypatch.setattr("dragoman_explain._outdated.survey._NODES_COMPARED", 50)
+    hosts = [f"p{index}" for index in range(20)]
+    pinned = (
+        replica(host, host, nodeSelector={"host": other}) for host, other in zip(hosts, reversed(hosts), strict=True)
+    )
+
+    with cProfile.Profile() as profile:
+        (advice,) = advised(nic({"vlan": 200}), *(body for objects in pinned for body in objects))
+
+    calls = {entry.code: entry.callcount for entry in profile.getstats()}
+    assert advice.startswith("keep")
+    assert calls[excludes.__code__] <= 50
+    assert calls[Catalog.__init__.__code__] <= 2  # for the pods' own nodes, and for all others

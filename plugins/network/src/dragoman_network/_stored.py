@@ -12,8 +12,8 @@ from typing import Final
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.generated import annotation, fragment_entries
 from dragoman_kit.json_access import object_at, objects_at, text_at
-from dragoman_kit.networks import NETWORK_ANNOTATION, NETWORK_ENTRY, RIVALS_ANNOTATION, VLAN_ANNOTATION
-from dragoman_network.translate import DRIVER_LABEL, KEPT_ANNOTATION
+from dragoman_kit.networks import KEPT_ANNOTATION, NETWORK_ANNOTATION, NETWORK_ENTRY, RIVALS_ANNOTATION, VLAN_ANNOTATION
+from dragoman_network.translate import DRIVER_LABEL
 
 UID_ANNOTATION: Final = "network.dragoman.dev/uid"
 """On a class: the UID of its Network, which tells it from the class of an earlier Network of that name."""

@@ -25,8 +25,6 @@ from dragoman_network.spec import MAX_POOL_ROUTES, NetworkSpec
 DRIVER_LABEL: Final = "network.dragoman.dev/driver"
 """Marks generated objects. Its value keeps the objects of two releases apart. An annotation repeats it, and so
 shows whose an object is that has lost the label."""
-KEPT_ANNOTATION: Final = "network.dragoman.dev/kept-for-claims-until"
-"""On an outdated object: the creation time of the newest claim that may use it."""
 
 _ADDRESS_SOURCES: Final = ("addressFrom", "addresses", "dhcp", "inherit", "routes")
 """The parameters through which a link can get routes that compete with those of ``eth0``."""

@@ -5,14 +5,17 @@ A ``Survey`` finds those pods. It returns each outdated link with its changes, s
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
+from datetime import UTC, datetime
 from typing import Final
 
 from dragoman_explain._model.pod_network import Link
+from dragoman_explain._outdated.agents import Agents
 from dragoman_explain._outdated.obstacles import Destinations, Obstacle
 from dragoman_explain._outdated.records import Change, PodLink
 from dragoman_explain._outdated.survey import Outdated, Survey
 from dragoman_hookspecs import Cause, ExplainStatus, Problem
-from dragoman_kit.commands.kinds import RESOURCE_SLICES
+from dragoman_kit.commands.kinds import NODE_REPORTS, RESOURCE_SLICES
+from dragoman_kit.commands.reader import ClusterReader
 from dragoman_kit.wording import some
 
 _PODS_SHOWN: Final = 20
@@ -21,9 +24,10 @@ _OBSTACLES_SHOWN: Final = 3
 
 def problems(request: ExplainStatus) -> Iterator[Problem | Cause]:
     """Yield a problem for each group of pods that keep a network's old settings."""
-    survey = Survey(
-        request.objects, request.driver, lambda *_: request.nearby.list(RESOURCE_SLICES), request.check_parameters
-    )
+    objects, driver = request.objects, request.driver
+    now = (objects.server_time if isinstance(objects, ClusterReader) else None) or datetime.now(UTC)
+    agents = Agents(objects, driver, lambda _: objects.list(NODE_REPORTS), now)
+    survey = Survey(objects, driver, lambda *_: request.nearby.list(RESOURCE_SLICES), request.check_parameters, agents)
     for cause in _causes(survey, survey.of_node(request.node)):
         yield Problem(reason="PodsOutdated", message=cause.text, advice=cause.advice)
     yield from (Cause(text=note) for note in malformed(survey))

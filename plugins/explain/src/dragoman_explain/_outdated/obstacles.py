@@ -3,8 +3,9 @@
 Only what the cluster's objects show is found. The VLANs that a device offers, for example, are known only to its node.
 """
 
+import math
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import cache
 from typing import NamedTuple
 
@@ -52,8 +53,8 @@ class Supply:
         holders: Counter[tuple[str, str]],
         near_misses: Callable[[], Iterable[tuple[str, Offer]]],
     ) -> None:
-        self.free: Counter[str] = Counter()
-        """How many devices can take another claim, by node."""
+        self.free: dict[str, dict[str, float]] = {}
+        """How many more claims each device can take, by node and name. Full devices are left out."""
         self._near_misses = cache(lambda: dict(near_misses()))
         self.managers: set[str] = set()
         self._devices: set[tuple[str, str]] = set()
@@ -64,8 +65,8 @@ class Supply:
             self.managers.add(candidate.manager)
             self._devices.add(device)
             self._nodes.add(candidate.node)
-            if candidate.links is None or holders[device] < candidate.links:
-                self.free[candidate.node] += 1
+            if (room := math.inf if candidate.links is None else candidate.links - holders[device]) > 0:
+                self.free.setdefault(candidate.node, {})[candidate.name] = room
             if offer.parent_mtu:
                 parents.setdefault((offer.parent, offer.parent_mtu), set()).add(candidate.node)
         self._parents = {parent: some(sorted(nodes)) for parent, nodes in sorted(parents.items())}
@@ -86,6 +87,12 @@ class Supply:
             if parent_mtu < mtu:
                 yield _small_mtu(mtu, name, parent_mtu, nodes)
 
+    def refusals(self, link: PodLink, causes: Mapping[str, str]) -> Iterator[Obstacle]:
+        """Yield a node that has a device and refuses the link's Network. The scheduler may still choose that node."""
+        node = link.node if link.node in causes else next((each for each in causes if each in self._nodes), "")
+        if node in self._nodes:
+            yield Obstacle(f"node {node} refuses {link.network} ({causes[node]})", "remove that conflict")
+
     def _no_device(self, link: PodLink, mtu: int, parent: str) -> Obstacle:
         """Return why the link's node has no device. The link's own parent may no longer be that of its network."""
         offer = self._near_misses().get(link.node)
@@ -100,6 +107,18 @@ class Supply:
         else:
             fix = "restore its device, or correct the selectors or the node's settings"
         return Obstacle(f"node {link.node} offers no usable device for {link.network}", fix, is_of_node=True)
+
+
+def free_devices(supplies: Sequence[Supply], node: str, promised: Counter[tuple[str, str]]) -> list[tuple[str, str]]:
+    """Return a device of the node from each supply, or none if one has no room beside the ``promised`` claims."""
+    chosen: list[tuple[str, str]] = []
+    for supply, count in Counter(supplies).items():
+        rooms = (((node, name), room) for name, room in supply.free.get(node, {}).items())
+        devices = [device for device, room in rooms if promised[device] + chosen.count(device) < room][:count]
+        if len(devices) < count:
+            return []
+        chosen += devices
+    return chosen
 
 
 def _small_mtu(mtu: int, parent: str, parent_mtu: int, nodes: str) -> Obstacle:

@@ -43,11 +43,17 @@ class Placement:
         """Whether the pod gets devices through a limit."""
         return bool(object_at(self._pod, "status", "extendedResourceClaimStatus"))
 
+    @property
+    def rules(self) -> str:
+        """All that ``nodes`` depends on, which is equal for most replicas."""
+        affinity = object_at(self._spec, "affinity", "nodeAffinity")
+        own = self._spec.get("nodeSelector"), affinity, self._spec.get("tolerations")
+        return repr((own, self._volume_selectors(), self.has_limit))
+
     def nodes(self, nodes: Iterable[JsonObject]) -> Iterator[str]:
         """Yield the names of the ready nodes that the pod's selectors, tolerations, volumes and limits allow."""
         details = decode(PodDetails, self._pod | {"kind": None})
-        required = (object_at(volume, "spec", "nodeAffinity", "required") for volume in self._volumes() if volume)
-        of_volumes = [decode(NodeSelector, selector) for selector in required if selector]
+        of_volumes = [decode(NodeSelector, selector) for selector in self._volume_selectors()]
         for body in nodes:
             if NodeState.of(body).is_down or object_at(body, "spec").get("unschedulable"):
                 continue
@@ -85,6 +91,9 @@ class Placement:
                 claim = self._find(_VOLUME_CLAIMS, namespace, name)
                 volumes.append(self._find(_VOLUMES, "", text_at(claim, "spec", "volumeName")) if claim else None)
         return volumes
+
+    def _volume_selectors(self) -> list[JsonObject]:
+        return list(filter(None, (object_at(volume, "spec", "nodeAffinity", "required") for volume in self._volumes())))
 
     def _tolerates(self, taint: JsonObject) -> bool:
         return taint.get("effect") == "PreferNoSchedule" or any(

@@ -16,6 +16,7 @@ from typing import Final
 
 from dragoman_allocator.errors import AllocatorError
 from dragoman_explain._outdated import addressing, devices, obstacles
+from dragoman_explain._outdated.agents import Agents
 from dragoman_explain._outdated.obstacles import Destinations, Obstacle, Supply
 from dragoman_explain._outdated.placement import Placement
 from dragoman_explain._outdated.records import (
@@ -44,6 +45,7 @@ from dragoman_kit import schema
 from dragoman_kit.commands.kinds import (
     ADDRESS_POOLS,
     DEVICE_CLASSES,
+    NAMESPACES,
     NETWORKS,
     NODES,
     PODS,
@@ -52,6 +54,7 @@ from dragoman_kit.commands.kinds import (
 )
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.labels import LabelSelector
+from dragoman_kit.namespace_access import NamespaceAccess
 
 type Outdated = Mapping[PodLink, Sequence[Change]]
 """The changes for each outdated link."""
@@ -62,7 +65,9 @@ Its arguments are the nodes of all links, and the nodes on which the parameters 
 """
 
 _NODES_TRIED: Final = 30
-"""How many nodes are searched for the devices of a pod's replacement. Each may cost a request."""
+"""How many nodes are searched for the devices of a pod's replacement. Each may cost two requests."""
+_NODES_COMPARED: Final = 100_000
+"""How often in all a node is compared with a pod's rules. Thousands of pods may each be tied to one node."""
 
 
 class Survey:
@@ -78,6 +83,7 @@ class Survey:
         driver: str,
         slices: ReadSlices,
         check: CheckParameters,
+        agents: Agents,
         namespaces: Iterable[str] = (),
     ) -> None:
         self.unread: list[ObjectKind] = []
@@ -87,6 +93,7 @@ class Survey:
         self._objects = objects
         self._slices = slices
         self._check = check
+        self._agents = agents
         self._driver = driver
         self._namespaces = namespaces
         self._outdated: dict[str, Outdated] = {}
@@ -95,6 +102,8 @@ class Survey:
         self._by_name = cache(self._optional_objects)
         self._supply_on = cache(self._read_supply)
         self._nodes_for = cache(self._selected_nodes)
+        self._allowed_nodes: dict[tuple[str, frozenset[str]], list[str]] = {}
+        self._comparisons_left = iter(range(_NODES_COMPARED))
 
     def of_node(self, node: str) -> Outdated:
         """Return the outdated links of one node, or of all for ""."""
@@ -126,7 +135,10 @@ class Survey:
                 mtu = number(parameters[link], "mtu")
                 of_link = supply.obstacles(link, mtu, self._parent(link), is_node_known=link.node in known_nodes)
                 found += ((link, obstacle) for obstacle in of_link)
+            if link.is_of_network:
+                found += ((link, each) for each in supply.refusals(link, self._agents.refusals(link.device_class)))
         found += [*self._refusals(parameters, supplies), *self._pool_obstacles(parameters)]
+        found += self._lost_access(parameters)
 
         by_pod = defaultdict(list)
         for link, obstacle in found:
@@ -134,18 +146,38 @@ class Survey:
         return dict(by_pod)
 
     def destinations(self, pods: Collection[str]) -> dict[str, Destinations]:
-        """Return the other nodes that could take a replacement, for those pods that a controller would move."""
+        """Return the other nodes that could take a replacement, for those pods that a controller would move.
+
+        The pods share the free devices. If only two of three would get one, the last by name has no destination.
+        """
         by_pod = defaultdict(list)
         for link in self._links_of(pods) if pods else ():
             by_pod[link.pod].append(link)
-        found = {}
-        for pod, links in by_pod.items():
+        allowed = {}
+        for pod, links in sorted(by_pod.items()):
             with contextlib.suppress(*MALFORMED, AllocatorError):
-                if (destinations := self._destinations(pod, links)).nodes:
-                    found[pod] = destinations
+                if (destinations := self._allowed_destinations(pod, links)).nodes:
+                    allowed[pod] = destinations
+
+        tried = tuple(sorted({node for destinations in allowed.values() for node in destinations.nodes}))
+        if not (supply := self._supply_on(tried, tried)[0] if tried else None):
+            return {}
+        stopped = self._agents.stopped(set(tried))
+        promised = Counter[tuple[str, str]]()
+        found = {}
+        for pod, destinations in allowed.items():
+            links = by_pod[pod]
+            with contextlib.suppress(*MALFORMED):
+                supplies = [supply(self._selectors(link), link.has_tolerations) for link in links]
+                nodes = sorted(set(destinations.nodes) - stopped - {links[0].node})
+                fitting = {node: free for node in nodes if (free := obstacles.free_devices(supplies, node, promised))}
+                if fitting:
+                    promised.update(next(iter(fitting.values())))
+                    found[pod] = destinations._replace(nodes=list(fitting))
         return found
 
-    def _destinations(self, pod: str, links: Sequence[PodLink]) -> Destinations:
+    def _allowed_destinations(self, pod: str, links: Sequence[PodLink]) -> Destinations:
+        """Return the nodes that the pod's own rules allow, whatever their devices. Its own node may be among them."""
         body = self._find(PODS, *pod.split("/"))
         # A named claim keeps its allocation, and so its node, while any pod has it.
         if body is None or any(link.has_named_claim for link in links):
@@ -155,17 +187,15 @@ class Survey:
             return Destinations()
 
         networks = frozenset(link.device_class for link in links if link.is_of_network)
-        nodes = tuple(itertools.islice(placement.nodes(self._nodes_for(networks)), _NODES_TRIED))
-        supply, _ = self._supply_on(nodes, nodes)
-        wanted = Counter((self._selectors(link), link.has_tolerations) for link in links)
-        fitting = set(nodes) - {links[0].node}
-        for (selectors, has_tolerations), count in wanted.items():
-            free = supply(selectors, has_tolerations).free if supply else Counter()
-            fitting = {node for node in fitting if free[node] >= count}
+        if (key := (placement.rules, networks)) not in self._allowed_nodes:
+            compared = (node for node, _ in zip(self._nodes_for(networks), self._comparisons_left, strict=False))
+            self._allowed_nodes[key] = list(itertools.islice(placement.nodes(compared), _NODES_TRIED))
+        if (nodes := self._allowed_nodes[key]) == [links[0].node]:
+            return Destinations()
 
         claim_count = len(objects_at(body, "spec", "resourceClaims")) + placement.has_limit
         has_other_claims = claim_count > len({link.claim for link in links})
-        return Destinations(sorted(fitting), placement.doubt() or ("its other claims" if has_other_claims else ""))
+        return Destinations(nodes, placement.doubt() or ("its other claims" if has_other_claims else ""))
 
     def _selected_nodes(self, networks: Iterable[str]) -> list[JsonObject]:
         """Return the nodes that these Networks select, shuffled, since an outage often hits a rack of similar names."""
@@ -208,19 +238,12 @@ class Survey:
         if (slices := self._slices(nodes, suspects)) is None:
             return None, set()
 
-        holders = Counter(
-            (text_at(result, "pool"), text_at(result, "device"))
-            for claim in self._claims
-            for result in objects_at(claim, "status", "allocation", "devices", "results")
-            if result.get("driver") == self._driver and not result.get("adminAccess")
-        )
-
         catalog = devices.Catalog(devices.published(slices, self._driver), self._driver)
 
         @cache
         def supply(selectors: tuple[str, ...], has_tolerations: bool) -> Supply:
             candidates = catalog.candidates(selectors, has_tolerations=has_tolerations)
-            return Supply(candidates, holders, partial(catalog.near_misses, selectors))
+            return Supply(candidates, self._holders, partial(catalog.near_misses, selectors))
 
         return supply, {text_at(body, "spec", "pool", "name") for body in slices}
 
@@ -256,6 +279,19 @@ class Survey:
             if name and (name in self._pools or ADDRESS_POOLS not in self.unread):
                 with contextlib.suppress(*MALFORMED):
                     yield from obstacles.of_pool(name, self._pools.get(name), links)
+
+    def _lost_access(self, parameters: Mapping[PodLink, JsonObject]) -> Iterator[tuple[PodLink, Obstacle]]:
+        """Yield the links whose class or pool has a ``namespaceSelector`` that no longer admits their namespace."""
+        for link, new in parameters.items():
+            name = link.pod.partition("/")[0]
+            with contextlib.suppress(*MALFORMED):
+                pool = addressing.pool_name(new)
+                for fields in (new, object_at(self._pools.get(pool) if pool else None, "spec")):
+                    access = NamespaceAccess.of(fields) if "namespaceSelector" in fields else None
+                    namespace = self._find(NAMESPACES, "", name) if access and access.needs_labels(name) else None
+                    if access and namespace and not access.admits(name, object_at(namespace, "metadata", "labels")):
+                        cause = f"{link.network} is only for these namespaces: {access}"
+                        yield link, Obstacle(cause, f"have namespace {name} labelled")
 
     def _selectors(self, link: PodLink) -> tuple[str, ...]:
         return (*selectors_of(object_at(self._classes[link.device_class], "spec")), *link.selectors)
@@ -362,6 +398,15 @@ class Survey:
         if (claims := self._objects.list(RESOURCE_CLAIMS)) is not None:
             return claims
         return [claim for name in self._namespaces for claim in self._objects.list(RESOURCE_CLAIMS, name) or ()]
+
+    @cached_property
+    def _holders(self) -> Counter[tuple[str, str]]:
+        return Counter(
+            (text_at(result, "pool"), text_at(result, "device"))
+            for claim in self._claims
+            for result in objects_at(claim, "status", "allocation", "devices", "results")
+            if result.get("driver") == self._driver and not result.get("adminAccess")
+        )
 
     @cached_property
     def _classes(self) -> dict[str, JsonObject]:
