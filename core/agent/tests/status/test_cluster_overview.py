@@ -2,12 +2,15 @@
 
 import asyncio
 import datetime as dt
+import gc
 import os
 import sys
+import weakref
 
 import pytest
 
 from dragoman.cli.cluster_objects import ClusterObjects
+from dragoman.cli.commands import status as status_command
 from dragoman.cli.commands.status import screen
 from dragoman.cli.formats import plain
 from dragoman.cli.status.cluster_overview import node_overview, overview
@@ -62,6 +65,30 @@ async def test_watch_outlives_an_api_error_and_shows_the_next_state(tmp_path):
         finally:
             process.kill()
             await process.communicate()
+
+
+def test_watch_frees_what_a_round_has_read_before_the_next(monkeypatch):
+    class Reader:
+        """Refers to itself, as a reader does through its cached results."""
+
+        def __init__(self):
+            self.cache = [self]
+
+    readers = weakref.WeakSet()
+
+    def read():
+        reader = Reader()
+        readers.add(reader)
+        gc.collect(0)  # The reader survives the collections during a long round.
+        return overview(ClusterObjects(), "d")
+
+    def interrupt(_seconds):
+        raise KeyboardInterrupt
+
+    monkeypatch.setattr(status_command.time, "sleep", interrupt)
+    with pytest.raises(KeyboardInterrupt):
+        status_command._watch(read, 5, "json")
+    assert not readers
 
 
 def test_only_the_drivers_health_taint_counts_as_unhealthy():

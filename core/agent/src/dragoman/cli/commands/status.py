@@ -126,6 +126,9 @@ def _watch(read: Callable[[], Overview], interval: float, output: str) -> None:
             _print(overview, output)
             shown = overview
 
+        # What a round has read is in reference cycles, which Python would leave for dozens of rounds.
+        gc.collect()
+
         # Listing a large cluster is expensive. Pause four times as long as it took, but for a minute at most.
         time.sleep(max(interval, min(60, 4 * (time.monotonic() - started))))
 
