@@ -346,3 +346,11 @@ async def test_a_device_that_is_touched_is_reported_at_once_with_another_time_ou
         first = watcher.leases[0]
         assert watcher.leases == [first, first | {"nic0": 31}, first]
         assert node.health() is HEALTHY
+
+
+@pytest.mark.parametrize("reason", ["interface net1 disappeared", "", "its parent eth\udcff is gone"])
+async def test_a_lost_device_is_unhealthy_whatever_its_reason(reason: str) -> None:
+    node = Node()
+    async with node.running():
+        node.board.set_lost({"dummy0": reason})
+        assert node.board.taints() == {"dummy0": TAINT}

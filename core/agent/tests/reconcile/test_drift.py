@@ -44,6 +44,25 @@ async def test_a_lost_link_is_reported_everywhere_until_it_is_back(active):
     assert (node.lost, node.engine.problems(), len(await node.guards())) == ({}, {}, 1)
 
 
+async def test_a_guests_lost_link_has_its_reason_while_another_link_is_restored(node, monkeypatch):
+    await run(node, node.sandbox(await prepared(node, "a", "dummy0", "dummy1")))
+    find_attached, lost_meanwhile = node.links.find_attached, {}
+
+    async def with_guest(record):
+        return replace(await find_attached(record), taken_by_guest=record.allocation.device.name == "dummy0")
+
+    def detach(_record, _netns):
+        lost_meanwhile.update(node.lost)
+        return {}
+
+    monkeypatch.setattr(node.links, "find_attached", with_guest)
+    node.hooks.fakes["dummy"].answers["detach_device"] = detach
+    node.links.take_out("tag:dummy0")
+    node.links.take_out("tag:dummy1")
+    await node.engine.sweeper.sweep()
+    assert "migrate or restart the machine" in lost_meanwhile["dummy0"]
+
+
 async def test_a_warning_that_is_found_before_the_sandbox_exists_reaches_the_pod_once(node):
     claim = await prepared(node)
     warning = Problem(reason="Noisy", message="other traffic arrives", advice="steer it away")

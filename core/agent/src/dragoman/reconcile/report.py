@@ -96,6 +96,7 @@ class Reporter:
         reason += "; its virtual machine cannot take a new link, so migrate or restart the machine"
         if self._lost.get(row.key) != reason:
             self._lost[row.key] = reason
+            self.problems[row.key] = reason
             self._warn(row, "DeviceLost", reason)
 
     def drifted(self, row: AllocationRow, differences: str) -> None:

@@ -26,6 +26,7 @@ from dragoman.devices.scanner import Degraded, NodeInventory
 from dragoman.model.causes import current_cause
 from dragoman.plugins.hooks import Hooks, PluginMissing
 from dragoman_hookspecs import DragomanError, Health, HealthReport, Problem, Taint
+from dragoman_kit.wording import as_utf8
 
 DEFAULT_TIMEOUT = 30.0
 """Seconds for which a report without a timeout is valid (the kubelet's default)."""
@@ -250,7 +251,9 @@ class HealthBoard:
 
     def _lost_report(self, item: NodeDevice) -> HealthReport:
         message = self._lost[item.device.name]
-        return self._unhealthy(item, message, Problem(reason="LinkLost", message=message))
+        # A problem refuses a text that is empty or not UTF-8, and the reason may be a plugin's.
+        cause = Problem(reason="LinkLost", message=as_utf8(message) or "its pod has lost it")
+        return self._unhealthy(item, message, cause)
 
     def _report_of_watch(self, manager: str, name: str) -> HealthReport:
         entry = self._entries.get(_Key(manager, name))
