@@ -64,6 +64,13 @@ async def test_a_pod_without_claims_needs_no_agent(node: SandboxNode) -> None:
     assert list(node.netns_dir.iterdir()) == []
 
 
+async def test_a_pod_runs_although_a_limit_has_no_value(node: SandboxNode) -> None:
+    pod = bare()
+    pod["spec"]["containers"][0]["resources"] = {"limits": {"memory": None}}
+    node.api.create(pod)
+    await phase(node, "Running")
+
+
 ABSENT_NODE = """
 from dataclasses import replace
 

@@ -113,7 +113,7 @@ def store(api: ApiServer, pod: JsonObject, planned: LimitClaim) -> LimitClaim:
 def _defaulted(container: JsonObject) -> JsonObject:
     """Return what a scheduler reads of a container. As in an API server, a request defaults to its limit."""
     amounts = object_at(container, "resources", "limits") | object_at(container, "resources", "requests")
-    requests = {resource: quantity.parse(str(amount)).text for resource, amount in amounts.items()}
+    requests = {resource: quantity.parse(amount).text for resource, amount in amounts.items()}
     kept = {key: container[key] for key in ("name", "restartPolicy") if key in container}
     return kept | {"resources": {"requests": requests}}
 
