@@ -1,9 +1,11 @@
 """A device that is reserved for other classes refuses a claim, unless that would cost a pod what it has."""
 
+from dataclasses import replace
+
 import pytest
 
 from dragoman.model.allocations.plan import ClassRefusal, Known, UnusableClaim, plan_claim
-from dragoman.model.claims.claim import AllocationResult, Claim, StatusEntry
+from dragoman.model.claims.claim import AllocationResult, Claim, OpaqueConfig, StatusEntry
 from dragoman.model.claims.parameters import Kind
 from dragoman_hookspecs import Device
 
@@ -35,3 +37,18 @@ def test_admin_access_is_not():
 
 def test_nor_is_a_claim_whose_status_shows_an_earlier_prepare():
     assert planned_devices(StatusEntry(data={}, **DEVICE)) == ["link"]
+
+
+@pytest.mark.parametrize("name", ["network-lan-0a63b750f8-mv", "0000-3b-02-0"])
+def test_a_network_refuses_a_namespace_in_its_own_terms(name):
+    device = Device(name=name, identity=name, attributes={"entry": "network-lan-0a63b750f8"})
+    result = AllocationResult(request="net", device_class="lan", **DEVICE | {"device": name})
+    config = OpaqueConfig(source="FromClass", driver=DRIVER, parameters={"namespaces": ["red", "blue"]})
+    claim = Claim(uid="u", namespace="default", name="a", results=(result,), config=(config,))
+
+    with pytest.raises(UnusableClaim) as refusal:
+        plan_claim(claim, DRIVER, "node", lambda _: replace(RESERVED, device=device))
+    assert str(refusal.value) == (
+        "network lan cannot serve claim default/a: "
+        "namespace default is not among the namespaces that are allowed: blue, red"
+    )

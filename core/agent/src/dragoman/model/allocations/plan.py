@@ -267,7 +267,7 @@ def _plan(
                 namespace=claim.namespace,
             )
         except InvalidConfig as error:
-            raise _unfit_parameters(error, claim, result) from None
+            raise _unfit_parameters(error, claim, result, known.device) from None
 
     allocation = Allocation(
         claim_uid=claim.uid,
@@ -291,8 +291,8 @@ def _result_title(result: AllocationResult) -> str:
     return titles.device(result.device, result.device_class if titles.is_generated(result.device) else "")
 
 
-def _unfit_parameters(error: InvalidConfig, claim: Claim, result: AllocationResult) -> UnusableClaim:
-    if titles.is_generated(result.device):
+def _unfit_parameters(error: InvalidConfig, claim: Claim, result: AllocationResult, device: Device) -> UnusableClaim:
+    if titles.is_generated(result.device) or titles.network_of(device, result.device_class):
         return UnusableClaim(f"network {result.device_class} cannot serve {claim.ref}: {error}")
     request = f"{titles.request(result.request, result.device_class)} of {claim.ref}"
     has_class_entry = any(entry.source == "FromClass" and covers(entry, result.request) for entry in claim.config)

@@ -270,8 +270,12 @@ def link_plugin_violations(
 def namespace_violations(policies: Sequence[Policy], namespace: str) -> list[Fault]:
     """Return an error if the class does not serve claims of this namespace. A selector is left to the caller."""
     lists = (policy.namespaces for policy in policies if policy.namespace_selector is None)
-    refused = any(names is not None and namespace not in names for names in lists)
-    return [Fault("", f"namespace {namespace} is not among the namespaces of the device class")] if refused else []
+    for names in lists:
+        if names is not None and namespace not in names:
+            # The message does not mention the class, because the user may have written a Network.
+            allowed = namespace_access.NamespaceAccess(names)
+            return [Fault("", f"namespace {namespace} is not among the namespaces that are allowed: {allowed}")]
+    return []
 
 
 def _normalise_rules(rules: JsonObject, schemas: Sequence[type]) -> JsonObject:
