@@ -5,6 +5,7 @@ import itertools
 import json
 import logging
 import socket
+import threading
 import time
 from dataclasses import replace
 
@@ -152,6 +153,18 @@ def test_a_new_address_replaces_the_old_one_and_its_routes(server, client, host,
         lambda: [each for each in client.routes() if each[0] != "10.8.0.0/16"] == [*NEW, ("10.9.0.0/16", "192.0.2.9")]
     )
     assert client.addresses() == {address.partition("/")[0], "198.51.100.5"}
+
+
+@pytest.mark.variation
+def test_the_client_outlives_a_lack_of_threads_at_a_new_address(server, client, monkeypatch):
+    def refuse(_thread):
+        raise RuntimeError("can't start new thread")
+
+    client.attach()
+    monkeypatch.setattr(threading.Thread, "start", refuse)
+    server.change(address="192.0.2.60/24")
+    until(lambda: client.addresses() == {"192.0.2.60"})
+    renewed(server)
 
 
 def test_an_expired_lease_is_withdrawn_until_a_server_answers(server, client):

@@ -197,7 +197,11 @@ def _sockets(target: Netns, link: LinkInfo, addresses: Sequence[str]) -> Iterato
                 sockets[6].join(link.index, _group_mac(_ALL_NODES))
             yield {ip.packed: sockets[ip.version] for ip in ips}
         # The kernel takes some 15 ms to close each packet socket, and a pod's start need not wait for that.
-        threading.Thread(target=stack.pop_all().close, name="close packet sockets", daemon=True).start()
+        close = stack.pop_all().close
+        try:
+            threading.Thread(target=close, name="close packet sockets", daemon=True).start()
+        except RuntimeError:  # No thread could be started.
+            close()
 
 
 def _send_icmp(socket: PacketSocket, source: bytes, group: bytes, type_: int, body: bytes) -> None:
