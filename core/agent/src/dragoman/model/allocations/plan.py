@@ -213,19 +213,19 @@ def _check_enforced(
     """Raise ``UnusableClaim`` if a parameter or a rule that is written for a device would not be in force."""
     configs = [entry for entry in claim.config if entry.driver == driver]
     # Devices of one request and kind have the same errors, so one of them is checked.
-    distinct = {(result.request, known.kind): result for result, known in allocated if not result.admin_access}
+    distinct = {(result.request, known.kind): (result, known) for result, known in allocated if not result.admin_access}
     devices = [
         unenforced.RequestedDevice(request=request, device_class=result.device_class, kinds=[kind], configs=configs)
-        for (request, kind), result in distinct.items()
+        for (request, kind), (result, _) in distinct.items()
     ]
-    for device, result in zip(devices, distinct.values(), strict=True):
+    for device, (result, known) in zip(devices, distinct.values(), strict=True):
         faults: list[Fault] = []
         for entry in device.entries("FromClass"):
             faults += binding.empty_values(entry.parameters, device.kinds, locked_plugins)
         faults += binding.violations(device.entries(), device.request, device.kinds[0])
         faults += unenforced.errors(device, [other for other in devices if other is not device])
         if faults:
-            raise _unfit_parameters(InvalidConfig(faults), claim, result)
+            raise _unfit_parameters(InvalidConfig(faults), claim, result, known.device)
 
 
 def _find(claim: Claim, result: AllocationResult, pool: str, find: Callable[[str], Known | None]) -> Known:
