@@ -3,6 +3,7 @@
 import itertools
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from ipaddress import ip_network
 from typing import NamedTuple
 
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, RegisterChecks
@@ -24,16 +25,20 @@ class _Given(NamedTuple):
 def register(request: RegisterChecks) -> None:
     """Register the check. It knows the ranges of Services from ``--cluster``, or from ServiceCIDRs in the files."""
     service_ranges: list[_services.Subnet] = []
+    notes: list[str] = []
 
     def collect(bodies: Sequence[JsonObject]) -> list[list[Fault]]:
         service_ranges[:] = dict.fromkeys(subnet for body in bodies for subnet in _services.ranges_in(body))
         return [[] for _ in bodies]
 
     request.add(kinds.SERVICE_CIDRS.api_version, kinds.SERVICE_CIDRS.kind, collect)
-    request.add(kinds.NETWORKS.api_version, kinds.NETWORKS.kind, lambda bodies: _check(bodies, service_ranges))
+    request.add(kinds.NETWORKS.api_version, kinds.NETWORKS.kind, lambda bodies: _check(bodies, service_ranges, notes))
+    request.add_notes(lambda: dict.fromkeys(notes))
 
 
-def _check(bodies: Sequence[JsonObject], service_ranges: Sequence[_services.Subnet]) -> list[list[Fault]]:
+def _check(
+    bodies: Sequence[JsonObject], service_ranges: Sequence[_services.Subnet], notes: list[str]
+) -> list[list[Fault]]:
     faults: list[list[Fault]] = [[] for _ in bodies]
     by_vlan: defaultdict[int, dict[str, _Given]] = defaultdict(dict)
     # The oldest first. One that is not in the cluster yet is the newest.
@@ -45,6 +50,7 @@ def _check(bodies: Sequence[JsonObject], service_ranges: Sequence[_services.Subn
             continue  # The generator reports that.
         faults[position] += _services.faults(network.spec, service_ranges)
         faults[position] += _default_routes.warnings(network.spec)
+        notes += _unrouted_groups(network)
         if assignment := network.assignment:
             by_vlan[assignment.vlan][network.name] = _Given(position, network, assignment)
 
@@ -53,6 +59,26 @@ def _check(bodies: Sequence[JsonObject], service_ranges: Sequence[_services.Subn
             for earlier, later in itertools.combinations(on_vlan.values(), 2):
                 faults[later.position] += _rivalry(earlier, later)
     return faults
+
+
+def _unrouted_groups(network: Translation) -> Iterator[str]:
+    """Yield a note if no group has a gateway, since sites may be apart on purpose. If some have, the pool warns."""
+    spec = network.spec
+    for version in (4, 6) if spec.groups_have_ranges else ():
+        ranges = [each for each in spec.placed_ranges() if each.part.subnet.version == version]
+        subnets = {each.part.subnet for each in ranges}
+        if len(subnets) < 2 or len({each.group for each in ranges}) < 2 or any(each.gateway for each in ranges):
+            continue
+
+        routes = [route for route in spec.routes if version in _default_routes.versions(spec, route)]
+        if any(map(_default_routes.is_default, routes)):
+            continue
+        routed = [ip_network(route.destination, strict=False) for route in routes]
+        if not all(any(subnet[0] in other and subnet[-1] in other for other in routed) for subnet in subnets):
+            yield (
+                f"network {network.name} has no IPv{version} gateways, so a pod gets no route to the other groups; "
+                "if it needs one, give each group its gateways, or on one wire list the subnets under routes"
+            )
 
 
 def _rivalry(earlier: _Given, later: _Given) -> Iterator[Fault]:
