@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from dragoman_explain._input import manifest_files
+from dragoman_explain._input.object_names import is_file
 from dragoman_explain._model.store import Misused
 from dragoman_hookspecs import (
     Connect,
@@ -34,13 +35,16 @@ _NOT_READY: Final = 3
 
 def name_in(subjects: Sequence[str]) -> str:
     """Return the name in ``network NAME`` or ``network/NAME``, or "" for other subjects. Raises ``Misused``."""
-    # A folder may be called networks.
-    if not subjects or all(Path(text).exists() for text in subjects):
+    if not subjects:
         return ""
     kind, *names = (*subjects[0].split("/"), *subjects[1:])
     if not _KIND.fullmatch(kind):
         return ""
-    if len(names) != 1 or not names[0]:
+    has_one_name = len(names) == 1 and names[0] and "/" not in names[0]
+    # A folder may be called networks, and stand beside other subjects.
+    if is_file(subjects[0]) and (is_file(subjects[-1]) or not has_one_name):
+        return ""
+    if not has_one_name:
         raise Misused("give the name of one Network, as in: dragoman explain network lan")
     return names[0]
 

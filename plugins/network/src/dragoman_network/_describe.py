@@ -98,7 +98,7 @@ def _pods(request: ExplainNetwork, name: str) -> Iterator[Section]:
         results = objects_at(claim, "status", "allocation", "devices", "results")
         nodes = {text_at(each, "device"): text_at(each, "pool") for each in results}
         devices = [device for device in reported_devices(claim, request.driver) if device.device_class == name]
-        if pods and not devices:
+        if pods and not devices and _is_to_get_link(claim, name, request.driver):
             waiting.append(claim)
         for device in devices:
             pod = pods.get(device.pod_uid) or next(iter(pods.values()), "")
@@ -110,6 +110,15 @@ def _pods(request: ExplainNetwork, name: str) -> Iterator[Section]:
     yield Section(key="pods", summary=summary, rows=sorted(rows, key=_BY_POD))
     if waiting:
         yield _waiting(request, waiting)
+
+
+def _is_to_get_link(claim: JsonObject, name: str, driver: str) -> bool:
+    """Return False if the claim has got an alternative of another class, or only admin access."""
+    results = objects_at(claim, "status", "allocation", "devices", "results")
+    pairs = zip(
+        ClaimedDevice.all_in(claim, driver), (each for each in results if each["driver"] == driver), strict=True
+    )
+    return any(device.device_class == name and not result.get("adminAccess") for device, result in pairs)
 
 
 def _waiting(request: ExplainNetwork, claims: Sequence[JsonObject]) -> Section:

@@ -2,6 +2,7 @@
 
 import json
 
+import pytest
 from click.testing import CliRunner
 
 from dragoman.cli.main import main
@@ -84,3 +85,34 @@ def test_the_links_of_an_unhealthy_device_count_but_are_not_free():
     published["spec"]["devices"][0]["taints"] = [{"key": "unhealthy", "effect": "NoSchedule"}]
     *_, free = describe(ExplainNetwork(objects=objects, driver=DRIVER, network=objects.bodies[0]))
     assert free.summary == "0 of 1 links"
+
+
+@pytest.mark.parametrize(
+    ("result", "summary"),
+    [
+        ({"request": "nic/lan"}, "0 with a link, and 1 without"),
+        ({"request": "nic/fast"}, "none"),
+        ({"request": "nic/lan", "adminAccess": True}, "none"),
+    ],
+)
+def test_a_pod_waits_only_if_it_is_to_get_a_link_of_this_network(result, summary):
+    choices = [{"name": name, "deviceClassName": name} for name in ("fast", "lan")]
+    allocation = {"devices": {"results": [{"driver": DRIVER, "pool": "a", "device": "mv"} | result]}}
+    claim = named("resource.k8s.io/v1", "ResourceClaim", "web")
+    claim["spec"] = {"devices": {"requests": [{"name": "nic", "firstAvailable": choices}]}}
+    claim["status"] = {"allocation": allocation, "reservedFor": [{"resource": "pods", "name": "web", "uid": "1"}]}
+    objects = Objects()
+    objects.bodies.append(claim)
+    _, pods, *_ = describe(ExplainNetwork(objects=objects, driver=DRIVER, network=objects.bodies[0]))
+    assert pods.summary == summary
+
+
+@pytest.mark.parametrize("words", [("networks", "pod/web"), ("networks/db.yaml", "pod/web")], ids=" ".join)
+def test_a_folder_called_networks_is_a_subject_beside_others(tmp_path, monkeypatch, words):
+    web, db = (named("v1", "Pod", name, spec={"containers": [{"name": "c", "image": "c"}]}) for name in ("web", "db"))
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "networks").mkdir()
+    (tmp_path / "networks/db.yaml").write_text(json.dumps(db))
+    result = CliRunner().invoke(main, ["explain", *words, "-o", "json", "-f", "-"], json.dumps([*cluster(), web]))
+    assert [subject["name"] for subject in json.loads(result.stdout)["subjects"]] == ["db", "web"]
+    assert explained("networks", "lan").output.startswith("network lan: ready")
