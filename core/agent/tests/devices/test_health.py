@@ -12,7 +12,7 @@ from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.devices.host_links import Topology
-from dragoman_hookspecs import Device, DeviceError, DragomanError, Health, HealthReport, Inventory, Taint
+from dragoman_hookspecs import Device, DeviceError, DragomanError, Health, HealthReport, Inventory, Problem, Taint
 from tests.fakes.clock import VirtualClock
 from tests.fakes.hooks import FakeHooks, FakeManager
 
@@ -354,3 +354,19 @@ async def test_a_lost_device_is_unhealthy_whatever_its_reason(reason: str) -> No
     async with node.running():
         node.board.set_lost({"dummy0": reason})
         assert node.board.taints() == {"dummy0": TAINT}
+
+
+async def test_one_pods_lost_link_does_not_hide_an_outage_of_the_whole_device(node: Node) -> None:
+    def reason():
+        return next(report.cause.reason for report in node.board.reports() if report.device == "nic0")
+
+    async with node.running():
+        node.board.set_lost({"nic0": "interface net1 disappeared"})
+        assert reason() == "LinkLost"
+
+        cause = Problem(reason="NoCarrier", message="eth1 has no carrier")
+        node.hooks.report("nic", HealthReport(device="nic0", health=UNHEALTHY, message=cause.message, cause=cause))
+        assert reason() == "NoCarrier"
+
+        await node.report(HEALTHY)
+        assert reason() == "LinkLost"

@@ -165,7 +165,7 @@ class HealthBoard:
         # former parent must not keep new pods off the present one. Its claim still reports the loss.
         lost = self._lost.keys() - inventory.moved
         reports = tuple(
-            self._lost_report(observation.item) if report.device in lost else report
+            self._lost_report(observation) if report.device in lost else report
             for observation, report in zip(observed, debounced, strict=True)
         )
         self._latest = inventory, reports
@@ -249,8 +249,12 @@ class HealthBoard:
             device=item.device.name, health=Health.UNHEALTHY, message=message, cause=cause, timeout=self._times.lease
         )
 
-    def _lost_report(self, item: NodeDevice) -> HealthReport:
-        message = self._lost[item.device.name]
+    def _lost_report(self, observation: Observation) -> HealthReport:
+        item, message = observation.item, self._lost[observation.report.device]
+        if observation.report.health is Health.UNHEALTHY:
+            # Readers take LinkLost to mean that the other pods of a shared device still work.
+            return self._unhealthy(item, message, observation.report.cause)
+
         # A problem refuses a text that is empty or not UTF-8, and the reason may be a plugin's.
         cause = Problem(reason="LinkLost", message=as_utf8(message) or "its pod has lost it")
         return self._unhealthy(item, message, cause)
