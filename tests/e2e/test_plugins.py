@@ -203,6 +203,7 @@ async def test_an_unprepare_waits_for_a_setup_that_hangs(limited: Harness) -> No
     assert await state_of(harness, "odd") == "loaded"
 
 
+@pytest.mark.variation
 async def test_a_pod_that_is_deleted_while_its_device_hangs_on_the_way_in_leaves_nothing(limited: Harness) -> None:
     harness = limited
     harness.odd.play(attach_device="block")

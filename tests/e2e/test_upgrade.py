@@ -123,6 +123,7 @@ async def test_missing_rights_and_a_socket_that_is_not_nri(node):
         server.shutdown()
 
 
+@pytest.mark.variation
 async def test_a_wrong_api_server_and_cdi_folder_and_a_manager_that_cannot_be_loaded(node, tmp_path):
     thirdparty.install(tmp_path, "odd", "import libgone")
     with socket.socket() as closed:

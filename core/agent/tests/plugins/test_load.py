@@ -100,6 +100,7 @@ def test_a_plugin_that_cannot_be_imported_is_named_and_the_others_are_loaded(
     assert reason in bad.reason
 
 
+@pytest.mark.variation
 def test_a_hung_import_times_out(site: Any, loaded: Any) -> None:
     # A name of its own: the lock of that module stays held for the life of the process.
     site.install("dragoman-hung", "import threading\nthreading.Event().wait()\nplugin = None")

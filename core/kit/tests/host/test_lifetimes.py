@@ -109,7 +109,12 @@ def test_the_host_gets_back_the_remaining_lifetimes(host, nic, pod, age):
 
 # NetworkManager's flag costs the wait for that daemon, so only one case has it.
 @pytest.mark.parametrize(
-    ("age", "flags"), [(earlier, NO_PREFIX_ROUTE), (earlier_without_time, 0), (before_a_reboot, 0)]
+    ("age", "flags"),
+    [
+        pytest.param(earlier, NO_PREFIX_ROUTE, marks=pytest.mark.variation),
+        (earlier_without_time, 0),
+        (before_a_reboot, 0),
+    ],
 )
 def test_what_has_expired_does_not_return_nor_what_depends_on_it(host, nic, pod, age, flags):
     add_address(host, "192.0.2.50/24", 600, flags=flags)
