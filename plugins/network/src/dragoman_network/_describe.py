@@ -114,11 +114,16 @@ def _pods(request: ExplainNetwork, name: str) -> Iterator[Section]:
 
 def _is_to_get_link(claim: JsonObject, name: str, driver: str) -> bool:
     """Return False if the claim has got an alternative of another class, or only admin access."""
+    classes = {}
+    for request in objects_at(claim, "spec", "devices", "requests"):
+        # In the API version v1beta1, the request itself names the class.
+        classes[text_at(request, "name")] = text_at(object_at(request, "exactly") or request, "deviceClassName")
+        for choice in objects_at(request, "firstAvailable"):
+            classes[f"{text_at(request, 'name')}/{text_at(choice, 'name')}"] = text_at(choice, "deviceClassName")
+
     results = objects_at(claim, "status", "allocation", "devices", "results")
-    pairs = zip(
-        ClaimedDevice.all_in(claim, driver), (each for each in results if each["driver"] == driver), strict=True
-    )
-    return any(device.device_class == name and not result.get("adminAccess") for device, result in pairs)
+    own = (result for result in results if result.get("driver") == driver and not result.get("adminAccess"))
+    return any(classes.get(text_at(result, "request")) == name for result in own)
 
 
 def _waiting(request: ExplainNetwork, claims: Sequence[JsonObject]) -> Section:

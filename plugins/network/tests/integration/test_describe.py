@@ -107,6 +107,23 @@ def test_a_pod_waits_only_if_it_is_to_get_a_link_of_this_network(result, summary
     assert pods.summary == summary
 
 
+@pytest.mark.parametrize(
+    ("version", "request_", "status"),
+    [
+        ("v1beta1", {"deviceClassName": "lan"}, {}),
+        ("v1", {"exactly": {"deviceClassName": "lan"}}, {"devices": [{"device": "of no driver"}]}),
+    ],
+)
+def test_a_waiting_pod_is_found_in_an_old_or_malformed_dump(version, request_, status):
+    allocation = {"devices": {"results": [{"request": "nic", "driver": DRIVER, "pool": "a", "device": "mv"}]}}
+    reserved = [{"resource": "pods", "name": "web", "uid": "1"}]
+    claim = named(f"resource.k8s.io/{version}", "ResourceClaim", "web")
+    claim["spec"] = {"devices": {"requests": [{"name": "nic"} | request_]}}
+    claim["status"] = {"allocation": allocation, "reservedFor": reserved} | status
+    result = CliRunner().invoke(main, ["explain", "network", "lan", "-f", "-"], json.dumps([*cluster(), claim]))
+    assert "pods: 0 with a link, and 1 without" in result.output
+
+
 @pytest.mark.parametrize("words", [("networks", "pod/web"), ("networks/db.yaml", "pod/web")], ids=" ".join)
 def test_a_folder_called_networks_is_a_subject_beside_others(tmp_path, monkeypatch, words):
     web, db = (named("v1", "Pod", name, spec={"containers": [{"name": "c", "image": "c"}]}) for name in ("web", "db"))
