@@ -145,10 +145,15 @@ def test_a_namespace_that_cannot_exist_is_a_usage_error(namespace):
 
 
 @pytest.mark.parametrize("is_large", [False, True])
-@pytest.mark.parametrize(("renewed", "is_advised"), [("2026", False), ("2999", True)])
-def test_a_pod_with_a_dead_link_is_sent_only_to_a_node_whose_agent_reports(monkeypatch, renewed, is_advised, is_large):
+@pytest.mark.parametrize(
+    ("renewed", "refused", "is_advised"), [("2026", "other", False), ("2999", "other", True), ("2999", "nic", False)]
+)
+def test_a_pod_with_a_dead_link_is_sent_only_to_a_node_whose_agent_would_start_it(
+    monkeypatch, renewed, refused, is_advised, is_large
+):
     monkeypatch.setattr(Nearby, "_has_many_nodes", is_large)
-    attached = link("192.0.2.7/24", data={"attachment": {"podName": "web", "attached": {}}})
+    advertised = {"attributes": {"entry": {"string": "network-nic-0123456789"}}}
+    attached = link("192.0.2.7/24", data={"attachment": {"podName": "web", "attached": {}}, "advertised": advertised})
     owners = [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web", "uid": "uid-set", "controller": True}]
     taints = [{"key": f"{DRIVER}/unhealthy", "effect": "NoSchedule"}]
     web, mine, own, *_ = world(attached, taints=taints, ownerReferences=owners)
@@ -158,12 +163,15 @@ def test_a_pod_with_a_dead_link_is_sent_only_to_a_node_whose_agent_reports(monke
     )
     report = node_report(name="node-b")
     report["status"]["renewTime"] = f"{renewed}-01-01T00:00:00Z"
+    report["status"]["withheld"] = [{"cause": "its VLAN is in use", "entries": [f"network.{refused}.0123456789"]}]
 
     server = cluster(resourceclaims=[mine], resourceslices=[own, spare], nodes=[node(), node("node-b")])
     server.lists["/api/v1/namespaces/default/pods"] = [web]
     server.lists[f"{GROUP}/v1/namespaces/default/resourceclaims"] = [mine]
     server.objects |= {"/api/v1/namespaces/default/pods/web": web, "/api/v1/nodes/node-a": node()}
     server.objects[f"{GROUP}/v1/namespaces/default/resourceclaims/mine"] = mine
+    own_slices = api_path(f"{GROUP}/v1/resourceslices", fields={"spec.nodeName": "node-a"})
+    server.lists[own_slices] = [own]
     selection = {"metadata.name": f"node-b.{DRIVER}"} if is_large else None
     server.lists[api_path("/apis/dragoman.dev/v1alpha1/nodereports", fields=selection)] = [report]
 

@@ -1,6 +1,8 @@
 """Running pods whose network has changed."""
 
 import cProfile
+import re
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
@@ -11,6 +13,8 @@ from dragoman_explain._outdated.findings import move_away, problems
 from dragoman_explain._outdated.survey import Survey
 from dragoman_explain._waiting.allocation_text import excludes
 from dragoman_hookspecs import ExplainStatus, Fault, ParameterFindings
+from dragoman_kit.commands.kinds import NODE_REPORTS, NODES
+from dragoman_kit.commands.reader import ClusterReader
 from dragoman_kit.networks import KEPT_ANNOTATION
 from plugins.explain.tests.cluster_folder import DRIVER, device, device_class, held, node, pod, slice_
 from plugins.explain.tests.running_pod import node_report
@@ -530,3 +534,68 @@ def test_the_search_for_other_nodes_is_bounded_and_reads_the_devices_once(monkey
     assert advice.startswith("keep")
     assert calls[excludes.__code__] <= 50
     assert calls[Catalog.__init__.__code__] <= 2  # for the pods' own nodes, and for all others
+
+
+def refusal(host, *, of_existing=True):
+    """Return the report of a node that refuses a version of the Network, and the fragment in force."""
+    name = "network.nic.0123456789"
+    report = node_report(name=host)
+    report["status"]["renewTime"] = "2999-01-01T00:00:00Z"
+    report["status"]["withheld"] = [{"cause": "VLAN 200 is used by network blue", "entries": [name]}]
+    return report, {"kind": "ConfigFragment", "metadata": {"name": name if of_existing else "network.nic.9876543210"}}
+
+
+def test_a_pod_is_kept_if_both_its_own_node_and_the_other_one_refuse_the_network():
+    objects = nic({"vlan": 200}), node("q"), on_parent(1500, "q"), *replica("a", "p")
+    assert advised(*objects, *refusal("p"), *refusal("q")) == ["keep pod default/a"]
+
+
+def test_the_refusal_of_a_deleted_version_keeps_no_pod():
+    claim, *_ = replica("a", "p")
+    objects = claim, nic({"vlan": 200}), on_parent(1500), on_parent(1500, "q")
+    assert advised(*objects, *refusal("q", of_existing=False)) == ["recreate pod default/a"]
+
+
+def test_a_free_link_is_promised_to_only_one_pod_with_a_dead_link():
+    *first, first_slice = replica("a", "of-a")
+    *second, second_slice = replica("b", "of-b")
+    survey = survey_of(Listed([*first, *second, nic({}), node("q")]), [first_slice, second_slice, on_parent(1500, "q")])
+    assert [bool(move_away(survey, f"default/{name}")) for name in "ab"] == [True, False]
+
+
+@pytest.mark.parametrize(("listed", "expected"), [("default", "recreate"), ("other", "keep")])
+def test_a_pod_is_kept_if_its_pool_no_longer_lists_its_namespace(listed, expected):
+    (problem,) = reported(running(POOL), nic(POOL | {"vlan": 7}), pool(SMALL, namespaces=[listed]))
+    assert problem.advice.startswith(expected)
+    assert ("AddressPool lan is only for these namespaces: other" in problem.advice) == (expected == "keep")
+
+
+def test_a_pool_that_repeats_the_namespaces_of_its_class_is_not_named():
+    access = {"namespaces": ["other"]}
+    (problem,) = reported(running(POOL), nic(POOL | {"vlan": 7} | access), pool(SMALL, **access))
+    assert "AddressPool" not in problem.advice
+
+
+class SlowCluster:
+    """Answers each list a minute after the previous one. The agent of ``report`` keeps renewing it."""
+
+    def __init__(self, report, *objects):
+        self._report = report
+        self._objects = objects
+        self.server_time = datetime(2026, 1, 1, tzinfo=UTC)
+
+    def list(self, path):
+        self.server_time += timedelta(minutes=1)
+        report = self._report | {"status": self._report["status"] | {"renewTime": self.server_time.isoformat()}}
+        return [body for body in (report, *self._objects) if re.search(f"/{body['kind'].lower()}e?s$", path)]
+
+
+def test_a_slow_status_does_not_take_a_reporting_agent_for_stopped():
+    objects = nic({"vlan": 200}), node("q"), on_parent(1500, "q"), *replica("a", "p")
+    reader = ClusterReader(SlowCluster(node_report(name="q"), *objects))
+    reader.list(NODE_REPORTS)  # as status does, long before it runs the plugins
+    reader.list(NODES)
+
+    (problem,) = problems(ExplainStatus(objects=reader, driver=DRIVER, node=""))
+
+    assert problem.advice.startswith("recreate")

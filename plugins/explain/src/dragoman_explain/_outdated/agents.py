@@ -1,7 +1,7 @@
 """Finds the nodes that publish a device, and still would not start a new pod with it."""
 
 from collections import defaultdict
-from collections.abc import Callable, Mapping, Sequence, Set
+from collections.abc import Callable, Iterable, Mapping, Sequence, Set
 from datetime import datetime
 from functools import cached_property
 
@@ -18,41 +18,74 @@ type ReadReports = Callable[[Set[str]], Sequence[JsonObject] | None]
 
 
 class Agents:
-    """What the agents report. Without ``now``, as for files, no report has expired. An unread report says nothing."""
+    """What the agents report. Without ``now``, as for files, no report has expired. An unread report says nothing.
 
-    def __init__(self, objects: ObjectReader, driver: str, reports: ReadReports, now: datetime | None) -> None:
+    If ``reports`` may return what was read before ``now``, then ``fresh_reports`` must read it again.
+    """
+
+    def __init__(
+        self,
+        objects: ObjectReader,
+        driver: str,
+        reports: ReadReports,
+        now: datetime | None,
+        fresh_reports: ReadReports | None = None,
+    ) -> None:
         self._objects = objects
         self._driver = driver
         self._reports = reports
         self._now = now
+        self._fresh_reports = fresh_reports
 
     def stopped(self, nodes: Set[str]) -> set[str]:
         """Return the nodes whose agent no longer reports. The devices of an agent that hangs stay published."""
-        if not (nodes and self._now):
-            return set()
-        bodies = (body for body in self._read(nodes) if text_at(body, "spec", "nodeName") in nodes)
-        return {report.node for report in NodeReport.all_in(bodies, self._driver) if report.has_expired(self._now)}
+        expired = self._expired(self._reports, nodes)
+        return self._expired(self._fresh_reports, expired) if self._fresh_reports else expired
 
     def refusals(self, network: str) -> Mapping[str, str]:
-        """Return why nodes refuse the new pods of a Network, by node. They may keep the device for other pods."""
+        """Return why nodes refuse the new pods of a Network, by node. They may keep the device for other pods.
+
+        In a large cluster, this may cover only the subjects' own nodes.
+        """
         return self._refusals.get(network, {})
+
+    def refusals_among(self, nodes: Set[str]) -> Mapping[str, Mapping[str, str]]:
+        """Return the refusals of these nodes, by Network and node."""
+        return self._refusals_in(_read(self._reports, nodes))
+
+    def _expired(self, reports: ReadReports, nodes: Set[str]) -> set[str]:
+        if not (nodes and self._now):
+            return set()
+        bodies = _read(reports, nodes)
+        return {report.node for report in NodeReport.all_in(bodies, self._driver) if report.has_expired(self._now)}
 
     @cached_property
     def _refusals(self) -> dict[str, dict[str, str]]:
+        return self._refusals_in(_read(self._reports, set()))
+
+    def _refusals_in(self, bodies: Iterable[JsonObject]) -> dict[str, dict[str, str]]:
         by_network: defaultdict[str, dict[str, str]] = defaultdict(dict)
-        for report in filter(None, (NodeCauses.of(body, self._driver) for body in self._read(set()))):
+        for report in filter(None, (NodeCauses.of(body, self._driver) for body in bodies)):
             for key, cause in report.withheld.items():
-                if (network := network_of_fragment(key)) and key not in self._kept_fragments:
+                if (network := network_of_fragment(key)) and self._may_be_in_force(key):
                     by_network[network][report.name] = cause.evidence or cause.message
         return dict(by_network)
 
-    @cached_property
-    def _kept_fragments(self) -> set[str]:
-        fragments = self._objects.list(CONFIG_FRAGMENTS) or ()
-        return {body["metadata"]["name"] for body in fragments if annotation(body, KEPT_ANNOTATION)}
+    def _may_be_in_force(self, fragment: str) -> bool:
+        # The last report of a dead node can name a fragment that has since been deleted.
+        return self._fragments_in_force is None or fragment in self._fragments_in_force
 
-    def _read(self, nodes: Set[str]) -> Sequence[JsonObject]:
-        try:
-            return self._reports(nodes) or ()
-        except DragomanError:
-            return ()
+    @cached_property
+    def _fragments_in_force(self) -> set[str] | None:
+        if not (fragments := self._objects.list(CONFIG_FRAGMENTS)):
+            return None
+        return {body["metadata"]["name"] for body in fragments if not annotation(body, KEPT_ANNOTATION)}
+
+
+def _read(reports: ReadReports, nodes: Set[str]) -> Iterable[JsonObject]:
+    """Return the reports of ``nodes``. Without nodes, return all that are at hand."""
+    try:
+        bodies = reports(nodes) or ()
+    except DragomanError:
+        return ()
+    return (body for body in bodies if not nodes or text_at(body, "spec", "nodeName") in nodes)

@@ -3,7 +3,7 @@
 A ``Survey`` finds those pods. It returns each outdated link with its changes, such as another VLAN or gateway.
 """
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from datetime import UTC, datetime
 from typing import Final
@@ -26,7 +26,9 @@ def problems(request: ExplainStatus) -> Iterator[Problem | Cause]:
     """Yield a problem for each group of pods that keep a network's old settings."""
     objects, driver = request.objects, request.driver
     now = (objects.server_time if isinstance(objects, ClusterReader) else None) or datetime.now(UTC)
-    agents = Agents(objects, driver, lambda _: objects.list(NODE_REPORTS), now)
+    # The overview has listed the reports, in a large cluster so long ago that a healthy agent would look late.
+    fresh_reports = (lambda _: objects.require(NODE_REPORTS)) if isinstance(objects, ClusterReader) else None
+    agents = Agents(objects, driver, lambda _: objects.list(NODE_REPORTS), now, fresh_reports)
     survey = Survey(objects, driver, lambda *_: request.nearby.list(RESOURCE_SLICES), request.check_parameters, agents)
     for cause in _causes(survey, survey.of_node(request.node)):
         yield Problem(reason="PodsOutdated", message=cause.text, advice=cause.advice)
@@ -68,9 +70,12 @@ def hold_back(survey: Survey, pod: str) -> str:
 
 def move_away(survey: Survey, pod: str) -> str:
     """Return the advice to delete a pod whose link is dead, if its replacement would run elsewhere, or else ""."""
-    destinations = survey.destinations({pod}).get(pod, Destinations())
+    promised = survey.promised.copy()
+    destinations = survey.destinations({pod}, promised).get(pod, Destinations())
     if not destinations.nodes or not all(obstacle.is_of_node for obstacle in survey.obstacles({pod}).get(pod, ())):
         return ""
+
+    survey.promised = promised
     nodes = f"node {some(destinations.nodes)}"
     if destinations.doubt:
         return f"{nodes} could give it a healthy link, so check {destinations.doubt}, and then delete the pod"
@@ -81,7 +86,7 @@ def _obstacles(survey: Survey, pods: Collection[str]) -> dict[str, list[Obstacle
     """Return the obstacles of the pods, except for those whose replacement would simply run on another node."""
     obstacles = survey.obstacles(pods)
     local = {pod for pod, found in obstacles.items() if all(obstacle.is_of_node for obstacle in found)}
-    moving = {pod for pod, destinations in survey.destinations(local).items() if not destinations.doubt}
+    moving = {pod for pod, destinations in survey.destinations(local, Counter()).items() if not destinations.doubt}
     return {pod: found for pod, found in obstacles.items() if pod not in moving}
 
 

@@ -90,6 +90,8 @@ class Survey:
         """The kinds other than claims that it needed and could not list."""
         self.malformed: set[str] = set()
         """The claims that it could not parse, as ``namespace/name``."""
+        self.promised = Counter[tuple[str, str]]()
+        """The free devices that earlier pods with a dead link were sent to, by node and name."""
         self._objects = objects
         self._slices = slices
         self._check = check
@@ -145,10 +147,11 @@ class Survey:
             by_pod[link.pod].append(obstacle)
         return dict(by_pod)
 
-    def destinations(self, pods: Collection[str]) -> dict[str, Destinations]:
+    def destinations(self, pods: Collection[str], promised: Counter[tuple[str, str]]) -> dict[str, Destinations]:
         """Return the other nodes that could take a replacement, for those pods that a controller would move.
 
         The pods share the free devices. If only two of three would get one, the last by name has no destination.
+        ``promised`` counts the devices that other pods are to get, by node and name. Those of ``pods`` are added to it.
         """
         by_pod = defaultdict(list)
         for link in self._links_of(pods) if pods else ():
@@ -163,7 +166,8 @@ class Survey:
         if not (supply := self._supply_on(tried, tried)[0] if tried else None):
             return {}
         stopped = self._agents.stopped(set(tried))
-        promised = Counter[tuple[str, str]]()
+        has_networks = any(link.is_of_network for pod in allowed for link in by_pod[pod])
+        refusals = self._agents.refusals_among(set(tried)) if has_networks else {}
         found = {}
         for pod, destinations in allowed.items():
             links = by_pod[pod]
@@ -171,7 +175,9 @@ class Survey:
                 supplies = [supply(self._selectors(link), link.has_tolerations) for link in links]
                 nodes = sorted(set(destinations.nodes) - stopped - {links[0].node})
                 fitting = {node: free for node in nodes if (free := obstacles.free_devices(supplies, node, promised))}
-                if fitting:
+                # The scheduler may choose any node with a free device, also one that refuses the pod's Network.
+                refusing = (refusals.get(link.device_class, {}) for link in links if link.is_of_network)
+                if fitting and all(fitting.keys().isdisjoint(causes) for causes in refusing):
                     promised.update(next(iter(fitting.values())))
                     found[pod] = destinations._replace(nodes=list(fitting))
         return found
@@ -281,17 +287,30 @@ class Survey:
                     yield from obstacles.of_pool(name, self._pools.get(name), links)
 
     def _lost_access(self, parameters: Mapping[PodLink, JsonObject]) -> Iterator[tuple[PodLink, Obstacle]]:
-        """Yield the links whose class or pool has a ``namespaceSelector`` that no longer admits their namespace."""
+        """Yield the links whose class or pool no longer admits their namespace."""
         for link, new in parameters.items():
-            name = link.pod.partition("/")[0]
+            namespace = link.pod.partition("/")[0]
             with contextlib.suppress(*MALFORMED):
-                pool = addressing.pool_name(new)
-                for fields in (new, object_at(self._pools.get(pool) if pool else None, "spec")):
-                    access = NamespaceAccess.of(fields) if "namespaceSelector" in fields else None
-                    namespace = self._find(NAMESPACES, "", name) if access and access.needs_labels(name) else None
-                    if access and namespace and not access.admits(name, object_at(namespace, "metadata", "labels")):
-                        cause = f"{link.network} is only for these namespaces: {access}"
-                        yield link, Obstacle(cause, f"have namespace {name} labelled")
+                # ``_refusals`` reports a class's plain list. A generated pool repeats the rules of its class.
+                of_class = NamespaceAccess.of(new)
+                rules = {link.network: of_class} if "namespaceSelector" in new else {}
+                name = addressing.pool_name(new)
+                of_pool = NamespaceAccess.of(object_at(self._pools.get(name), "spec")) if name else None
+                if of_pool and not of_pool.covers(of_class):
+                    rules[f"AddressPool {name}"] = of_pool
+
+                for title, access in rules.items():
+                    if access and self._shuts_out(access, namespace):
+                        cause = f"{title} is only for these namespaces: {access}"
+                        fix = f"have namespace {namespace} {'labelled' if access.selector else 'added'}"
+                        yield link, Obstacle(cause, fix)
+
+    def _shuts_out(self, access: NamespaceAccess, name: str) -> bool:
+        """Return whether a namespace is known to lack access."""
+        if not access.needs_labels(name):
+            return name not in access.names
+        namespace = self._find(NAMESPACES, "", name)
+        return namespace is not None and not access.admits(name, object_at(namespace, "metadata", "labels"))
 
     def _selectors(self, link: PodLink) -> tuple[str, ...]:
         return (*selectors_of(object_at(self._classes[link.device_class], "spec")), *link.selectors)
