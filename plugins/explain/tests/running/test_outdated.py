@@ -499,11 +499,21 @@ def test_a_node_whose_agent_has_stopped_reporting_takes_no_replacement(renewed, 
     assert advised(*objects) == [f"{expected} pod default/a"]
 
 
+@pytest.mark.parametrize(("renewed", "expected"), [("2026", "keep"), ("2999", "recreate")])
+def test_a_pod_is_kept_while_its_own_agent_has_stopped_reporting_even_if_another_node_has_room(renewed, expected):
+    report = node_report(name="p")
+    report["status"]["renewTime"] = f"{renewed}-01-01T00:00:00Z"
+    *of_pod, _dead_device = replica("a", "p")
+    objects = nic({"vlan": 200}), node("q"), on_parent(1500, "p"), on_parent(1500, "q"), report, *of_pod
+    assert advised(*objects) == [f"{expected} pod default/a"]
+
+
 @pytest.mark.parametrize(("annotations", "expected"), [({}, "keep"), ({KEPT_ANNOTATION: "2026"}, "recreate")])
 def test_a_pod_is_kept_if_a_node_has_the_device_but_refuses_the_version_in_force(annotations, expected):
     name = "network.nic.0123456789"
     fragment = {"kind": "ConfigFragment", "metadata": {"name": name, "annotations": annotations}}
     report = node_report(name="p")
+    report["status"]["renewTime"] = "2999-01-01T00:00:00Z"
     report["status"]["withheld"] = [{"cause": "VLAN 200 is used by network blue", "entries": [name]}]
     claim, *_ = replica("a", "p")
     assert advised(claim, nic({"vlan": 200}), on_parent(1500), fragment, report) == [f"{expected} pod default/a"]

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence, Set
 from datetime import datetime
-from functools import cached_property
+from functools import cache, cached_property
 
 from dragoman_hookspecs import DragomanError, JsonObject, ObjectReader
 from dragoman_kit.causes import NodeCauses
@@ -29,18 +29,21 @@ class Agents:
         driver: str,
         reports: ReadReports,
         now: datetime | None,
-        fresh_reports: ReadReports | None = None,
+        fresh_reports: Callable[[], Sequence[JsonObject]] | None = None,
     ) -> None:
         self._objects = objects
         self._driver = driver
         self._reports = reports
         self._now = now
-        self._fresh_reports = fresh_reports
+        self._fresh_reports = cache(fresh_reports) if fresh_reports else None
 
     def stopped(self, nodes: Set[str]) -> set[str]:
         """Return the nodes whose agent no longer reports. The devices of an agent that hangs stay published."""
-        expired = self._expired(self._reports, nodes)
-        return self._expired(self._fresh_reports, expired) if self._fresh_reports else expired
+        return self._confirmed(self._expired(self._reports, nodes))
+
+    def known_as_stopped(self, nodes: Set[str]) -> set[str]:
+        """Like ``stopped``, but without a request for each node. In a large cluster, it covers only the subjects'."""
+        return self._confirmed(self._expired(lambda _: self._reports(set()), nodes))
 
     def refusals(self, network: str) -> Mapping[str, str]:
         """Return why nodes refuse the new pods of a Network, by node. They may keep the device for other pods.
@@ -52,6 +55,10 @@ class Agents:
     def refusals_among(self, nodes: Set[str]) -> Mapping[str, Mapping[str, str]]:
         """Return the refusals of these nodes, by Network and node."""
         return self._refusals_in(_read(self._reports, nodes))
+
+    def _confirmed(self, expired: set[str]) -> set[str]:
+        read = self._fresh_reports
+        return self._expired(lambda _: read(), expired) if read else expired
 
     def _expired(self, reports: ReadReports, nodes: Set[str]) -> set[str]:
         if not (nodes and self._now):

@@ -27,7 +27,7 @@ def problems(request: ExplainStatus) -> Iterator[Problem | Cause]:
     objects, driver = request.objects, request.driver
     now = (objects.server_time if isinstance(objects, ClusterReader) else None) or datetime.now(UTC)
     # The overview has listed the reports, in a large cluster so long ago that a healthy agent would look late.
-    fresh_reports = (lambda _: objects.require(NODE_REPORTS)) if isinstance(objects, ClusterReader) else None
+    fresh_reports = (lambda: objects.require(NODE_REPORTS)) if isinstance(objects, ClusterReader) else None
     agents = Agents(objects, driver, lambda _: objects.list(NODE_REPORTS), now, fresh_reports)
     survey = Survey(objects, driver, lambda *_: request.nearby.list(RESOURCE_SLICES), request.check_parameters, agents)
     for cause in _causes(survey, survey.of_node(request.node)):

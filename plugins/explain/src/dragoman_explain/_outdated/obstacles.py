@@ -41,6 +41,11 @@ def of_missing_class(link: PodLink) -> Obstacle:
     return Obstacle(f"{link.network} does not exist", "restore it, or move the workload to another one")
 
 
+def of_stopped_agent(node: str) -> Obstacle:
+    """Return the obstacle of a pod whose agent is down. The scheduler may choose that node again for a replacement."""
+    return Obstacle(f"the agent on node {node} has stopped reporting", f"get the agent on node {node} running again")
+
+
 class Supply:
     """The healthy devices that one set of selectors accepts, on all nodes whose slices were read.
 

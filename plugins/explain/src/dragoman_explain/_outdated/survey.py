@@ -141,6 +141,8 @@ class Survey:
                 found += ((link, each) for each in supply.refusals(link, self._agents.refusals(link.device_class)))
         found += [*self._refusals(parameters, supplies), *self._pool_obstacles(parameters)]
         found += self._lost_access(parameters)
+        stopped = self._agents.known_as_stopped({link.node for link in links})
+        found += ((link, obstacles.of_stopped_agent(link.node)) for link in links if link.node in stopped)
 
         by_pod = defaultdict(list)
         for link, obstacle in found:
