@@ -161,6 +161,8 @@ def test_near_misses_come_first_and_nodes_alike_are_one_line(tmp_path: Path) -> 
     assert lines[-1].startswith("  nodes n0, n1, n2 and 2 more: stuck: request r wants 1 device of class nic")
 
 
+# Tests of other distributions leave threads behind if they run in the same process, as in `tox run -e lowest`.
+@pytest.mark.filterwarnings("ignore:This process .* is multi-threaded:DeprecationWarning")
 def test_many_nodes_give_the_same_answer_from_several_processes() -> None:
     nodes = [node(f"n{i}") for i in range(8)]
     slices = [slice_(device(f"d{i}"), name=f"s{i}", of=f"n{i}") for i in range(0, 8, 2)]
