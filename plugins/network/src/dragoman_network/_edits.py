@@ -76,6 +76,8 @@ class Edits:
         self._class_delay = controllers.ClassDelay[str](watches.offers, grace_seconds)
         self._ranges = Ranges(watches.pools, self._wish)
         self._edits: dict[str, _Edit] = {}
+        self._uncached: dict[str, Objects] = {}
+        """The fragments that were created and have not reached the cache yet, by Network."""
 
     def apply(self, body: JsonObject, network: Translation, stored: Stored) -> Objects:
         """Put a valid Network in force, and return its objects.
@@ -83,6 +85,7 @@ class Edits:
         Raises ``Waiting``, ``Overlap``, ``NameTaken`` and ``DragomanError``. The version in force then stays.
         """
         stored = self._with_uncached_pool(network, stored)
+        self._note_fragments(network.name, {}, stored)
         name, wanted = network.name, self._wanted(body, network, stored)
         if not self._objects.changes(wanted, stored.objects):
             self._ranges.hold({name: network.footprint})
@@ -103,6 +106,7 @@ class Edits:
     def abandon(self, name: str, *, keeps_pool: bool) -> None:
         """End the wait of an edit that cannot apply now, or of a deleted Network."""
         self._class_delay.forget(name)
+        self._uncached.pop(name, None)
         if edit := self._edits.get(name):
             edit.is_checked = edit.is_ready = False
         if not keeps_pool:
@@ -111,13 +115,16 @@ class Edits:
     def forget(self, name: str) -> None:
         """Drop a deleted Network."""
         self._ranges.hold({name: None})
+        self._uncached.pop(name, None)
         self._finish(name)
 
     def _wanted(self, body: JsonObject, network: Translation, stored: Stored) -> Objects:
         rivals = self._watches.rivals(network.assignment)
         # A rival that an edit brings is listed once the edit is staged.
         asks_again = self._brings_rival(network, stored, rivals - stored.rivals)
-        ranks = [_precedence.rank(body, link, stored, has_new_rival=asks_again) for link in network.links]
+        # Without its new fragments, the Network would seem to ask again, and lose to those that came meanwhile.
+        known = Stored(stored.name, {**self._uncached.get(network.name, {}), **stored.objects})
+        ranks = [_precedence.rank(body, link, known, has_new_rival=asks_again) for link in network.links]
         return _annotated(body, network, stored, ranks, rivals)
 
     def _brings_rival(self, network: Translation, stored: Stored, unlisted: set[str]) -> bool:
@@ -139,6 +146,15 @@ class Edits:
             if found and driver_of(found) == driver_of(network.pool):
                 return Stored(stored.name, {**stored.objects, ("AddressPool", network.name): found})
         return stored
+
+    def _note_fragments(self, name: str, written: Objects, cached: Stored) -> None:
+        """Remember the written fragments of a Network, and drop those that the cache has by now."""
+        known = {**self._uncached.get(name, {}), **written}
+        uncached = {key: known[key] for key in known.keys() - cached.objects.keys() if key[0] == "ConfigFragment"}
+        if uncached:
+            self._uncached[name] = uncached
+        else:
+            self._uncached.pop(name, None)
 
     def _finish(self, name: str) -> None:
         self._class_delay.forget(name)
@@ -172,6 +188,7 @@ class Edits:
         if network.pool and stored.pool is None and len(group) == 1 and self._ranges.take(name, group) is not None:
             staged = by_key(wanted["AddressPool", name]) | staged
         written = {key: self._objects.write_one(manifest, stored.objects.get(key)) for key, manifest in staged.items()}
+        self._note_fragments(name, written, stored)
         stored = Stored(name, {**stored.objects, **written})
 
         selectors = network.device_class["spec"]["selectors"]

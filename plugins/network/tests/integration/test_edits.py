@@ -149,6 +149,24 @@ async def test_an_edit_of_an_older_network_takes_no_range_and_applies_once_that_
         await world.until(lambda: world.subnets() == [SECOND])
 
 
+async def test_a_new_network_keeps_its_rank_while_the_watch_of_fragments_lags(world):
+    class LagsBehind(KubeCluster):
+        def watch(self, path, changed, stopped):
+            def unless_new_fragment(type_, body):
+                if body.get("kind") != "ConfigFragment":
+                    changed(type_, body)
+
+            super().watch(path, unless_new_fragment, stopped)
+
+    async with world.controller(cluster_type=LagsBehind):
+        await world.settle(LAN)
+        await world.settle(LAN | {"mtu": 1400})
+
+    created = world.find("networks")["metadata"]["creationTimestamp"]
+    ranks = {generated.annotation(body, generated.PRECEDENCE_ANNOTATION) for body in world.api.list("configfragments")}
+    assert ranks == {f"{created} lan"}
+
+
 async def test_a_new_network_on_the_range_of_a_hand_written_pool_gets_no_objects(world):
     world.api.create(generated.address_pool("mine", {"ranges": [{"cidr": FIRST, "start": "192.0.2.200"}]}))
     async with world.controller():
