@@ -9,7 +9,15 @@ from dragoman_hookspecs import JsonObject, Route, merge_parameters, select_param
 from dragoman_kit._status_data import StatusData
 from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
 
-__all__ = ["ReportedDevice", "StatusData", "claim_names", "device_classes", "joined_requests", "reported_devices"]
+__all__ = [
+    "ReportedDevice",
+    "StatusData",
+    "claim_names",
+    "classes_by_request",
+    "device_classes",
+    "joined_requests",
+    "reported_devices",
+]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -121,6 +129,18 @@ def device_classes(claim: JsonObject) -> set[str]:
         # In the API version v1beta1, the request itself names the class.
         choices += [request, object_at(request, "exactly"), *objects_at(request, "firstAvailable")]
     return {name for choice in choices if (name := text_at(choice, "deviceClassName"))}
+
+
+def classes_by_request(claim: JsonObject) -> dict[str, str]:
+    """Return the DeviceClass of each request, by the name that allocation results use: ``net`` or ``net/choice``."""
+    classes = {}
+    for request in objects_at(claim, "spec", "devices", "requests"):
+        name = text_at(request, "name")
+        # In the API version v1beta1, the request itself names the class.
+        classes[name] = text_at(object_at(request, "exactly") or request, "deviceClassName")
+        for choice in objects_at(request, "firstAvailable"):
+            classes[f"{name}/{text_at(choice, 'name')}"] = text_at(choice, "deviceClassName")
+    return classes
 
 
 def joined_requests(claim: JsonObject) -> set[str]:

@@ -13,7 +13,7 @@ from typing import Final
 from dragoman_allocator import quantity
 from dragoman_hookspecs import ExplainNetwork, InvalidConfig, JsonObject, ObjectKind, Section
 from dragoman_kit import entries
-from dragoman_kit.claims import device_classes, reported_devices
+from dragoman_kit.claims import classes_by_request, device_classes, reported_devices
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.offers import Survey
 from dragoman_kit.controllers import ClaimedDevice
@@ -114,13 +114,7 @@ def _pods(request: ExplainNetwork, name: str) -> Iterator[Section]:
 
 def _is_to_get_link(claim: JsonObject, name: str, driver: str) -> bool:
     """Return False if the claim has got an alternative of another class, or only admin access."""
-    classes = {}
-    for request in objects_at(claim, "spec", "devices", "requests"):
-        # In the API version v1beta1, the request itself names the class.
-        classes[text_at(request, "name")] = text_at(object_at(request, "exactly") or request, "deviceClassName")
-        for choice in objects_at(request, "firstAvailable"):
-            classes[f"{text_at(request, 'name')}/{text_at(choice, 'name')}"] = text_at(choice, "deviceClassName")
-
+    classes = classes_by_request(claim)
     results = objects_at(claim, "status", "allocation", "devices", "results")
     own = (result for result in results if result.get("driver") == driver and not result.get("adminAccess"))
     return any(classes.get(text_at(result, "request")) == name for result in own)

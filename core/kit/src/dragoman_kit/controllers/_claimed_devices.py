@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from dragoman_hookspecs import JsonObject, select_parameters
 from dragoman_kit import entries
+from dragoman_kit.claims import classes_by_request
 from dragoman_kit.json_access import objects_at, text_at
 
 
@@ -30,11 +31,7 @@ class ClaimedDevice(NamedTuple):
     @classmethod
     def all_in(cls, claim: JsonObject, driver: str) -> tuple[ClaimedDevice, ...]:
         """Return the driver's devices in a claim's allocation."""
-        classes = {}
-        for request in objects_at(claim, "spec", "devices", "requests"):
-            classes[request["name"]] = text_at(request, "exactly", "deviceClassName")
-            for choice in objects_at(request, "firstAvailable"):
-                classes[f"{request['name']}/{choice['name']}"] = text_at(choice, "deviceClassName")
+        classes = classes_by_request(claim)
         statuses = [status for status in objects_at(claim, "status", "devices") if status["driver"] == driver]
         prepared = {
             status["device"]: text_at(status, "data", "advertised", "attributes", entries.ATTRIBUTE, "string")

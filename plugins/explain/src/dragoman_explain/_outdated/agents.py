@@ -42,7 +42,10 @@ class Agents:
         return self._confirmed(self._expired(self._reports, nodes))
 
     def known_as_stopped(self, nodes: Set[str]) -> set[str]:
-        """Like ``stopped``, but without a request for each node. In a large cluster, it covers only the subjects'."""
+        """Return the stopped ones among these nodes, without a request for each.
+
+        In a large cluster, this may cover only the subjects' own nodes.
+        """
         return self._confirmed(self._expired(lambda _: self._reports(set()), nodes))
 
     def refusals(self, network: str) -> Mapping[str, str]:
