@@ -29,7 +29,7 @@ from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.offers import Wanted
 from dragoman_kit.schema import dotted, unknown_key
 from dragoman_kit.wording import similar_names
-from dragoman_network import _needs, _paths, _safeguard_check, _surroundings, _upgrade_check
+from dragoman_network import _needs, _paths, _surroundings
 from dragoman_network._in_force import entries_in_force
 from dragoman_network.spec import KIND
 from dragoman_network.translate import translate, translate_as_selected
@@ -52,8 +52,6 @@ def register(request: RegisterChecks) -> None:
     request.add_matching(r"deviceclass\.resource\.kubernetes\.io/", lambda bodies: map(_ineffective_quotas, bodies))
     for find in (_network_references, _limit_references, _quota_references):
         request.add_references(find)
-    _upgrade_check.register(request)
-    _safeguard_check.register(request)
 
 
 def _generate(body: JsonObject, driver: str) -> list[GeneratedObject]:

@@ -20,7 +20,7 @@ from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.offers import Absence, Diagnosis, Lack, Need, Offer, diagnose
 from dragoman_kit.wording import some
-from dragoman_network import _entries, _needs, _old_agents, _services
+from dragoman_network import _needs, _services
 from dragoman_network._in_force import entries_in_force
 from dragoman_network._links import Link, label_values
 from dragoman_network._ranges import PoolInUse
@@ -52,7 +52,7 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
             yield Consequence(text=f"network {name} would not be served: the {kind} {name} is hand-written; {advice}")
         else:
             # The command has refused an invalid Network.
-            network = translate(after[name], request.driver, may_share=cluster.may_share(name))
+            network = translate(after[name], request.driver)
             if faults := list(_services.faults(network.spec, cluster.service_ranges)):
                 yield Consequence(text=f"network {name} would be refused: {InvalidConfig(faults)}")
                 continue
@@ -95,10 +95,6 @@ class _Cluster:
             if other and text_at(other, "metadata", "annotations", NETWORK_ANNOTATION) != name:
                 return kind.kind
         return ""
-
-    def may_share(self, name: str) -> bool:
-        """Return whether the controller would let a Network share a device with other VLANs."""
-        return any(map(_entries.has_shared_vlans, self._entries_before[name])) or not self._has_old_agents
 
     def rivals(self, network: Translation) -> Iterator[str]:
         """Yield the Networks that would assign the same addresses, unless their nodes or parents differ."""
@@ -190,10 +186,6 @@ class _Cluster:
         return [
             subnet for body in self._objects.list(kinds.SERVICE_CIDRS) or () for subnet in _services.ranges_in(body)
         ]
-
-    @cached_property
-    def _has_old_agents(self) -> bool:
-        return _old_agents.any_live(self._objects.list(kinds.NODE_REPORTS) or (), self._driver)
 
     @cached_property
     def _assignments(self) -> list[Assignment]:

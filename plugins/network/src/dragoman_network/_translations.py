@@ -11,7 +11,6 @@ from dragoman_network.translate import Translation, translate
 
 class _Version(NamedTuple):
     spec: object
-    may_share: bool
     result: Translation | InvalidConfig
 
 
@@ -19,7 +18,6 @@ class Translations:
     """The translation of each Network's latest version. Thread-safe.
 
     ``service_ranges`` returns the ranges of each ServiceCIDR, which may change while a Network stays the same.
-    ``may_share(name)`` returns whether a Network may have the device that the VLANs of its parent share.
     """
 
     def __init__(
@@ -27,9 +25,7 @@ class Translations:
         request: RunController,
         driver: str,
         service_ranges: Callable[[], Iterable[Iterable[_services.Subnet]]],
-        may_share: Callable[[str], bool],
     ) -> None:
-        self._may_share = may_share
         self._service_ranges = service_ranges
         self._request = request
         self._driver = driver
@@ -38,13 +34,13 @@ class Translations:
     def of(self, body: JsonObject) -> Translation | InvalidConfig:
         """Return a Network's translation or its errors; the same translation for as long as its inputs are."""
         name, spec = body["metadata"]["name"], body.get("spec")
-        known, may_share = self._versions.get(name), self._may_share(name)
-        if known is None or (known.spec, known.may_share) != (spec, may_share):
+        known = self._versions.get(name)
+        if known is None or known.spec != spec:
             try:
-                result = self._translate(body, may_share=may_share)
+                result = self._translate(body)
             except Exception as error:  # noqa: BLE001 - a bug in a plugin's check must not stop the other Networks
                 result = InvalidConfig.at("spec", f"could not be checked, because a check failed with {error!r}")
-            known = self._versions[name] = _Version(spec, may_share, result)
+            known = self._versions[name] = _Version(spec, result)
         if isinstance(known.result, InvalidConfig):
             return known.result
         subnets = (subnet for ranges in self._service_ranges() for subnet in ranges)
@@ -55,9 +51,9 @@ class Translations:
         """Drop a deleted Network."""
         self._versions.pop(name, None)
 
-    def _translate(self, body: JsonObject, *, may_share: bool) -> Translation | InvalidConfig:
+    def _translate(self, body: JsonObject) -> Translation | InvalidConfig:
         try:
-            network = translate(body, self._driver, may_share=may_share)
+            network = translate(body, self._driver)
         except InvalidConfig as error:
             return InvalidConfig(error.faults)  # without the traceback, whose frames would stay in memory
 

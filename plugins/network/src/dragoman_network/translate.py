@@ -66,7 +66,7 @@ class Translation:
 def translate(body: JsonObject, driver: str, *, may_share: bool = True) -> Translation:
     """Translate a Network. Raises ``InvalidConfig``, whose paths are those in the Network.
 
-    Without ``may_share``, a VLAN Network gets a device of its own, as agents up to 0.1.8 need it.
+    Without ``may_share``, a VLAN Network gets a device of its own.
     """
     name = text_at(body, "metadata", "name")
     if message := rules.dns_label(name):

@@ -258,16 +258,6 @@ async def test_a_preview_names_the_nodes_that_would_lose_a_network(cluster):
     assert "network lan is left without devices on node a" in output
 
 
-@pytest.mark.parametrize("may_share", [False, True])
-async def test_beside_an_old_agent_a_preview_leaves_a_vlan_network_its_device(cluster, may_share):
-    plugins = [{"version": "0.1.8", "state": "loaded", "packages": {"macvlan": "dragoman-macvlan"}}]
-    status = {"renewTime": format_time(time.time()), "validSeconds": 3600, "chain": {"plugins": plugins}}
-    old = named("dragoman.dev/v1alpha1", "NodeReport", "b", spec={"nodeName": "b", "driver": DRIVER}, status=status)
-    run = cluster(*served(network(vlan=7), may_share=may_share), old)
-    _, output = await run("config diff -", network(vlan=7, podIfName="data"))
-    assert ("network lan changes for new pods" in output, "devices" in output) == (True, False), output
-
-
 async def test_a_preview_shows_what_each_node_gets_of_the_groups(cluster):
     nodes = [named("v1", "Node", name, metadata={"name": name, "labels": {"rack": name}}) for name in ("a", "b")]
     run = cluster(*served(network()), *nodes)

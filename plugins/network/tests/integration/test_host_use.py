@@ -1,4 +1,4 @@
-"""What a Network says about links that their nodes use, also while its agents are too old to look at that."""
+"""What a Network says about links that their nodes use."""
 
 import pytest
 import yaml
@@ -12,12 +12,8 @@ from dragoman_network import _needs, _status
 from dragoman_network.translate import translate
 from dragoman_testkit.objects import DRIVER
 
-NICS = {"type": "netdev", "selectors": [{"drivers": ["ice"]}]}
 VFS = {"type": "sriov", "parent": "pf0", "mtu": 9000}
-BRIDGE = {"type": "bridge", "parent": "br0", "mtu": 9000}
-NIC = {"deviceManager": "netdev", "ifName": "ens2", "mac": "02:00:00:00:00:0a"}
 VF = {"deviceManager": "sr-iov", "pfName": "pf0"}
-PORT = {"deviceManager": "bridge", "parentIfName": "br0", "hasUplink": True, "defaultMtu": 1500}
 
 
 def network(spec):
@@ -31,27 +27,6 @@ def published(spec, attributes, node="a"):
     pool = {"name": node, "generation": 1, "resourceSliceCount": 1}
     body = {"apiVersion": "resource.k8s.io/v1", "kind": "ResourceSlice", "metadata": {"name": node}}
     return body | {"spec": {"driver": DRIVER, "nodeName": node, "pool": pool, "devices": [device]}}
-
-
-@pytest.mark.parametrize(
-    ("spec", "attributes", "warning"),
-    [
-        (NICS, NIC, "ens2 of node a is skipped if"),
-        (NICS, NIC | {"hostAddress": ""}, ""),
-        (NICS | {"dhcp": True}, NIC, ""),
-        (NICS | {"selectors": [{"macs": ["02:00:00:00:00:0A"]}]}, NIC, ""),
-        (VFS, VF, "has raised PF pf0 of node a to 9000"),
-        (VFS, VF | {"parentMtu": 9000}, ""),
-        (VFS | {"mtu": 1400}, VF, ""),
-        (BRIDGE, PORT, "9000 is above the MTU of bridge br0 on node a"),
-        (BRIDGE, PORT | {"defaultMtu": 9000}, ""),
-    ],
-)
-def test_the_check_names_the_links_that_an_upgrade_may_take_away(spec, attributes, warning):
-    documents = yaml.safe_dump_all([network(spec), published(spec, attributes)])
-    result = CliRunner().invoke(main, ["config", "check", "--strict", "-"], documents)
-    assert result.exit_code == (1 if warning else 0), result.output
-    assert warning in result.output
 
 
 def test_the_status_says_why_a_pf_is_not_raised():

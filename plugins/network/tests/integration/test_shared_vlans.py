@@ -17,18 +17,6 @@ from plugins.network.tests.integration.world import DRIVER
 TAGGED = {"type": "macvlan", "parent": "eth1", "vlan": 7}
 
 
-def report(world, node, version, valid_seconds=3600, age=0):
-    head = {"apiVersion": generated.API_VERSION, "kind": "NodeReport", "metadata": {"name": node}}
-    body = world.find("nodereports", node) or world.api.create(head | {"spec": {"driver": DRIVER, "nodeName": node}})
-    plugins = [
-        {"version": version, "state": "loaded", "packages": {"macvlan": "dragoman-macvlan"}},
-        {"version": "0.0.1", "state": "loaded", "packages": {"acme": "acme-plugin"}},
-    ]
-    renewed = format_time(time.time() - age)
-    status = {"renewTime": renewed, "validSeconds": valid_seconds, "chain": {"plugins": plugins}}
-    world.api.update_status(body | {"status": status})
-
-
 def selected(world, name="lan"):
     return Stored(name, by_key(world.find("deviceclasses", name))).entries
 
@@ -51,43 +39,6 @@ def start_pod(world, name, network, vlan):
     world.api.update_status(claim | {"status": {"allocation": allocation, "devices": [device | {"data": data}]}})
 
 
-async def test_sharing_starts_once_no_live_agent_is_old_and_goes_on_if_one_appears_again(world):
-    for node, version in (("a", "0.1.8"), ("b", "0.1.8"), ("c", "0.1.10")):
-        report(world, node, version)
-    async with world.controller():
-        await world.settle(TAGGED)
-        report(world, "a", "0.1.9")
-        await world.settle(TAGGED | {"vlan": 8}, "blue")
-        assert selected(world) != selected(world, "blue")
-        rank = ranks(world)[""]
-
-        report(world, "b", "0.1.8", valid_seconds=2)  # Its node dies.
-        await world.until(lambda: selected(world) == selected(world, "blue") and ranks(world) == {"7": rank})
-
-    report(world, "b", "0.1.8")
-    async with world.controller():
-        await world.settle(TAGGED | {"mtu": 1400})
-        await world.settle(TAGGED | {"vlan": 9}, "green")
-        assert selected(world) == selected(world, "blue") != selected(world, "green")
-
-
-async def test_a_running_pod_keeps_the_fragment_of_its_own_device_when_sharing_starts(world):
-    report(world, "node", "0.1.8")
-    async with world.controller():
-        await world.settle(TAGGED)
-        await world.settle(TAGGED | {"vlan": 8}, "unused")
-        start_pod(world, "old", "lan", 7)
-        rank = ranks(world)[""]
-
-        report(world, "node", "0.1.9")
-        await world.until(lambda: ranks(world, "unused").keys() == {"8"})
-        await world.until(lambda: selected(world) == selected(world, "unused"))
-        assert ranks(world) == {"": rank, "7": rank}
-
-        world.api.delete("resourceclaims", "old", "a")
-        await world.until(lambda: ranks(world) == {"7": rank})
-
-
 async def test_a_former_vlan_stays_reserved_only_for_the_pods_that_have_it_and_a_new_one_asks_last(world):
     def links():
         (family,) = (each for each in text_string_to_metric_families(world.metrics()) if each.name.endswith("links"))
@@ -106,15 +57,6 @@ async def test_a_former_vlan_stays_reserved_only_for_the_pods_that_have_it_and_a
 
         world.api.delete("resourceclaims", "old", "a")
         await world.until(lambda: ranks(world).keys() == {"8"})
-
-
-@pytest.mark.parametrize(("age", "shares"), [(600, False), (86400, True)])
-async def test_after_an_outage_an_old_agent_gets_time_to_report_again(world, age, shares):
-    report(world, "a", "0.1.8", valid_seconds=300, age=age)
-    async with world.controller():
-        await world.settle(TAGGED)
-        await world.settle(TAGGED | {"vlan": 8}, "blue")
-        assert (selected(world) == selected(world, "blue")) == shares
 
 
 async def test_a_refused_edit_keeps_only_the_vlan_in_force_reserved(world):
