@@ -3,7 +3,7 @@
 import pytest
 
 from dragoman_hookspecs import Cause, ExplainSubject, Fact, Origin
-from dragoman_network._explain import explain
+from dragoman_network._commands._explain import explain
 from dragoman_network.translate import translate
 
 DRIVER = "net.dragoman.dev"

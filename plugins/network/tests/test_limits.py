@@ -3,7 +3,7 @@
 import pytest
 
 from dragoman_hookspecs import ExplainStatus
-from dragoman_network._limits import old_kubelets
+from dragoman_network._commands._limits import old_kubelets
 
 DRIVER = "net.dragoman.dev"
 KUBELETS = {"old": "v1.35.2+k3s1", "new": "v1.36.0", "without-devices": "v1.34.1"}

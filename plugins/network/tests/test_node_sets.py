@@ -6,7 +6,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from dragoman_kit.labels import LabelRequirement, LabelSelector
-from dragoman_network._node_sets import NodeSet
+from dragoman_network._translation._node_sets import NodeSet
 
 KEYS, VALUES = ("site", "rack"), ("a", "b", "")
 NODES = [

@@ -5,7 +5,7 @@ from ipaddress import ip_network
 import pytest
 
 from dragoman_hookspecs import InvalidConfig
-from dragoman_network import _default_routes, _services
+from dragoman_network._translation import _default_routes, _services
 from dragoman_network.translate import translate
 
 LINK = {"type": "macvlan", "parent": "eth1"}

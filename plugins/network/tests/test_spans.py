@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
 from dragoman_kit.pools.overlap import Footprint
-from dragoman_network._spans import SpanIndex
+from dragoman_network._state._spans import SpanIndex
 
 SPANS = st.builds(lambda start, size: range(start, start + size), st.integers(0, 200), st.integers(1, 70))
 RANGES = st.lists(SPANS, max_size=3)

@@ -5,7 +5,7 @@ import pytest
 from dragoman_hookspecs import Problem
 from dragoman_kit.causes import NodeCauses
 from dragoman_kit.offers import Nodes, Offer, diagnose
-from dragoman_network import _needs, _status
+from dragoman_network._state import _needs, _status
 from dragoman_network.translate import translate
 
 

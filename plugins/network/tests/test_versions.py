@@ -4,8 +4,8 @@ import pytest
 
 from dragoman_kit.generated import annotation
 from dragoman_kit.pools.versions import SUPERSEDED_ANNOTATION, class_digest
-from dragoman_network._stored import Stored, by_key
-from dragoman_network._versions import marked_pool
+from dragoman_network._controller._versions import marked_pool
+from dragoman_network._state._stored import Stored, by_key
 from dragoman_network.translate import translate
 
 LAN = {"type": "macvlan", "parent": "eth1", "ranges": ["192.0.2.0/30"]}

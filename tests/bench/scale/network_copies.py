@@ -11,8 +11,8 @@ from dataclasses import dataclass
 from dragoman_addresses.pool.blocks import HOLDER_LABEL, SEGMENT_LABEL, holder_label, segment_label
 from dragoman_kit import generated
 from dragoman_kit.pools import ipset
-from dragoman_network import _edits, _precedence
-from dragoman_network._stored import Stored
+from dragoman_network._controller import _edits, _precedence
+from dragoman_network._state._stored import Stored
 from dragoman_network.translate import translate
 from tests.bench.scale import copies
 from tests.bench.scale.site import Site

@@ -1,10 +1,11 @@
 """The controller that turns each Network into a ConfigFragment, an AddressPool and a DeviceClass.
 
-``spec`` reads a Network, and ``translate`` returns its objects. ``_status`` says whether pods can use it. None of the
-three reads a cluster; ``_controller`` applies them to the caches in ``_watches``. It leaves the steps of an edit to
-``_edits``, and the removal of a namespace to ``_access``. ``_checks``, ``_preview`` and ``_overview`` serve
-``config check``, ``config diff`` and ``status``, and ``_explain`` and ``_describe`` serve ``explain``.
-Only ``_pods`` runs on the nodes.
+- ``spec`` reads a Network, with the help of ``_fields``.
+- ``translate`` returns its objects, with the steps in ``_translation``.
+- ``_state`` reads stored objects, and says whether pods can use a Network.
+- ``_controller`` writes the objects and the status.
+- ``_commands`` serves the command line.
+- ``_pods`` is the only part that runs on the nodes.
 """
 
 from collections.abc import Iterable
@@ -30,7 +31,8 @@ from dragoman_hookspecs.values import Seconds
 from dragoman_kit import entries
 from dragoman_kit.networks import NETWORK_ENTRY
 from dragoman_network import _pods
-lazy from dragoman_network import _bundle, _checks, _controller, _describe, _explain, _limits, _overview, _preview
+lazy from dragoman_network._commands import _bundle, _checks, _describe, _explain, _limits, _overview, _preview
+lazy from dragoman_network._controller import _reconciler
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -53,7 +55,7 @@ class _Controller:
     @hookimpl
     def run_controller(self, request: RunController) -> None:
         """Reconcile Networks until stopped."""
-        _controller.run(request, self._context, self._settings.grace_seconds)
+        _reconciler.run(request, self._context, self._settings.grace_seconds)
 
 
 class _Commands:

@@ -12,7 +12,7 @@ from dragoman_kit.labels import LabelSelector
 from dragoman_kit.pools import fixed, ipset
 from dragoman_kit.pools.fixed import FixedSpec
 from dragoman_kit.wording import similar_names
-from dragoman_network import _formats, _groups
+from dragoman_network._fields import _formats, _groups
 
 KIND: Final = "Network"
 ENTRY_LISTS: Final = {

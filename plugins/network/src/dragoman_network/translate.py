@@ -18,8 +18,8 @@ from dragoman_kit.networks import HOST_ADDRESS, NETWORK_ANNOTATION
 from dragoman_kit.pools.overlap import Footprint
 from dragoman_kit.pools.spec import PoolSpec, read_spec
 from dragoman_kit.pools.versions import ENTRY_NODES_ANNOTATION
-from dragoman_network import _addresses, _default_routes, _entries, _entry_conflicts, _links, _paths
-from dragoman_network._rivals import Assignment, with_nodes
+from dragoman_network._translation import _addresses, _default_routes, _entries, _entry_conflicts, _links, _paths
+from dragoman_network._translation._rivals import Assignment, with_nodes
 from dragoman_network.spec import MAX_POOL_ROUTES, NetworkSpec
 
 DRIVER_LABEL: Final = "network.dragoman.dev/driver"

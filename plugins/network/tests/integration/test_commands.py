@@ -3,14 +3,12 @@
 import asyncio
 import json
 import tarfile
-import time
 
 import pytest
 import yaml
 from click.testing import CliRunner
 
 from dragoman.cli.main import main
-from dragoman_kit.timestamps import format_time
 from dragoman_network.translate import translate
 from dragoman_testkit import objects
 from dragoman_testkit.objects import DRIVER

@@ -7,8 +7,8 @@ from click.testing import CliRunner
 
 from dragoman.cli.main import main
 from dragoman_hookspecs import Cause, ExplainNetwork, ExplainStatus
-from dragoman_network._describe import describe
-from dragoman_network._overview import explain_status
+from dragoman_network._commands._describe import describe
+from dragoman_network._commands._overview import explain_status
 from dragoman_network.translate import translate
 from dragoman_testkit.objects import DRIVER
 

@@ -1,14 +1,9 @@
 """What a Network says about links that their nodes use."""
 
-import pytest
-import yaml
-from click.testing import CliRunner
-
-from dragoman.cli.main import main
 from dragoman_kit.causes import NodeCauses
 from dragoman_kit.generated import fragment_entries
 from dragoman_kit.offers import Nodes, Offer, diagnose
-from dragoman_network import _needs, _status
+from dragoman_network._state import _needs, _status
 from dragoman_network.translate import translate
 from dragoman_testkit.objects import DRIVER
 

@@ -4,7 +4,7 @@ import time
 
 from dragoman_kit import generated
 from dragoman_kit.timestamps import format_time
-from dragoman_network._counts import WRITES_PER_SECOND
+from dragoman_network._controller._counts import WRITES_PER_SECOND
 from plugins.network.tests.integration.world import DRIVER
 
 NAMES = [f"net{number}" for number in range(8)]
@@ -42,7 +42,7 @@ async def test_counts_of_ready_networks_are_written_a_few_a_second(world):
 
 
 async def test_edits_and_readiness_do_not_wait_for_lagging_counts(world, monkeypatch):
-    monkeypatch.setattr("dragoman_network._counts.WRITES_PER_SECOND", 1e-6)  # so the second turn never comes
+    monkeypatch.setattr("dragoman_network._controller._counts.WRITES_PER_SECOND", 1e-6)  # so there is no second turn
     for name in NAMES:
         world.define(OWN_DEVICE, name)
     async with world.controller():
@@ -71,7 +71,7 @@ async def test_a_joining_node_that_leaves_networks_unready_for_the_same_cause_is
     def selected_nodes():
         return sorted(world.api.get("networks", name).get("status", {}).get("selectedNodes", 0) for name in NAMES)
 
-    monkeypatch.setattr("dragoman_network._counts.WRITES_PER_SECOND", 1e-6)  # so the second turn never comes
+    monkeypatch.setattr("dragoman_network._controller._counts.WRITES_PER_SECOND", 1e-6)  # so there is no second turn
     join("a")
     for name in NAMES:
         world.define(OWN_DEVICE, name)

@@ -1,15 +1,12 @@
 """When VLAN Networks share a device, and what an edit of the VLAN leaves behind."""
 
-import time
 import uuid
 
-import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
 from dragoman_kit import generated
 from dragoman_kit.networks import VLAN_ANNOTATION
-from dragoman_kit.timestamps import format_time
-from dragoman_network._stored import Stored, by_key
+from dragoman_network._state._stored import Stored, by_key
 from dragoman_network.translate import translate
 from dragoman_testkit import objects
 from plugins.network.tests.integration.world import DRIVER

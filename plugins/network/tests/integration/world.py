@@ -13,7 +13,7 @@ from dragoman.kube.cluster import KubeCluster
 from dragoman.settings.installed import Installed
 from dragoman_hookspecs import Context, RunController
 from dragoman_kit import generated
-from dragoman_network import _controller
+from dragoman_network._controller import _reconciler
 from dragoman_testkit.waiting import eventually
 
 DRIVER = "net.dragoman.dev"
@@ -36,7 +36,7 @@ class World:
             check_class=partial(checks.check_class, installed),
         )
         context = Context(node_name="", driver_name=DRIVER, state_dir=Path(), cdi_dir=Path(), report_problems=self._set)
-        running = asyncio.create_task(asyncio.to_thread(_controller.run, request, context, grace_seconds))
+        running = asyncio.create_task(asyncio.to_thread(_reconciler.run, request, context, grace_seconds))
         try:
             yield
         finally:

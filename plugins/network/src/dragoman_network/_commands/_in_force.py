@@ -6,7 +6,7 @@ from dragoman_hookspecs import JsonObject, ObjectReader
 from dragoman_kit.commands import kinds
 from dragoman_kit.generated import annotation
 from dragoman_kit.networks import NETWORK_ANNOTATION
-from dragoman_network._stored import Stored, driver_of, has_lost_label
+from dragoman_network._state._stored import Stored, driver_of, has_lost_label
 
 
 def versions_in_force(objects: ObjectReader, driver: str) -> dict[str, Stored]:

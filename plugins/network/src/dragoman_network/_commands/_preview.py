@@ -20,11 +20,12 @@ from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.offers import Absence, Diagnosis, Lack, Need, Offer, diagnose
 from dragoman_kit.wording import some
-from dragoman_network import _needs, _services
-from dragoman_network._in_force import entries_in_force
-from dragoman_network._links import Link, label_values
-from dragoman_network._ranges import PoolInUse
-from dragoman_network._rivals import Assignment
+from dragoman_network._commands._in_force import entries_in_force
+from dragoman_network._state import _needs
+from dragoman_network._state._ranges import PoolInUse
+from dragoman_network._translation import _services
+from dragoman_network._translation._links import Link, label_values
+from dragoman_network._translation._rivals import Assignment
 from dragoman_network.spec import NetworkSpec
 from dragoman_network.translate import Translation, translate
 

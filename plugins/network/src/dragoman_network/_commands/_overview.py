@@ -15,10 +15,10 @@ from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.networks import KEPT_ANNOTATION, NETWORK_ANNOTATION
 from dragoman_kit.offers import Nodes
 from dragoman_kit.wording import some
-from dragoman_network import _needs
-from dragoman_network._in_force import versions_in_force
-from dragoman_network._status import PROGRESSING, READY, in_own_words, not_ready_advice
-from dragoman_network._stored import Stored, has_lost_label, label_command
+from dragoman_network._commands._in_force import versions_in_force
+from dragoman_network._state import _needs
+from dragoman_network._state._status import PROGRESSING, READY, in_own_words, not_ready_advice
+from dragoman_network._state._stored import Stored, has_lost_label, label_command
 from dragoman_network.translate import translate_as_selected
 
 

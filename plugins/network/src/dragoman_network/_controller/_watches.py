@@ -16,11 +16,11 @@ from dragoman_kit.networks import NETWORK_ANNOTATION, VLAN_ANNOTATION
 from dragoman_kit.nodes import NodeState
 from dragoman_kit.offers import Offer
 from dragoman_kit.pools.overlap import Footprint
-from dragoman_network import _services
-from dragoman_network._ranges import PoolInUse
-from dragoman_network._rivals import Assignment
-from dragoman_network._spans import SpanIndex
-from dragoman_network._stored import Stored, by_key, entry_names
+from dragoman_network._state._ranges import PoolInUse
+from dragoman_network._state._spans import SpanIndex
+from dragoman_network._state._stored import Stored, by_key, entry_names
+from dragoman_network._translation import _services
+from dragoman_network._translation._rivals import Assignment
 from dragoman_network.translate import DRIVER_LABEL
 
 NETWORKS: Final = f"/apis/{API_VERSION}/networks"

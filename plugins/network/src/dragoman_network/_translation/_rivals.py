@@ -16,7 +16,7 @@ from dragoman_kit.labels import LabelSelector
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
 from dragoman_kit.pools.overlap import Footprint
-from dragoman_network._node_sets import NodeSet
+from dragoman_network._translation._node_sets import NodeSet
 
 NODES_ANNOTATION: Final = "network.dragoman.dev/node-selector"
 """On a pool: its Network's ``nodeSelector`` as JSON. Without it, the Network may be on any node."""

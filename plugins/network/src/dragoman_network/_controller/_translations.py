@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, RunController
 from dragoman_kit import schema
-from dragoman_network import _paths, _services
+from dragoman_network._translation import _paths, _services
 from dragoman_network.translate import Translation, translate
 
 

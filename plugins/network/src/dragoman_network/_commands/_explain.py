@@ -14,9 +14,9 @@ from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.offers import Lack
 from dragoman_kit.wording import similar_names, some
-from dragoman_network import _needs
-from dragoman_network._status import PROGRESSING, READY, remarks
-from dragoman_network._stored import Stored
+from dragoman_network._state import _needs
+from dragoman_network._state._status import PROGRESSING, READY, remarks
+from dragoman_network._state._stored import Stored
 from dragoman_network.translate import DRIVER_LABEL, Translation, translate_as_selected
 
 _LIMIT_PREFIX: Final = "deviceclass.resource.kubernetes.io/"

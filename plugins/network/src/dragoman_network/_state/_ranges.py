@@ -20,8 +20,8 @@ from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.pools import overlap
 from dragoman_kit.pools.overlap import Footprint
 from dragoman_kit.pools.spec import ValidSpec, read_spec
-from dragoman_network._rivals import Assignment
-from dragoman_network._spans import SpanIndex
+from dragoman_network._state._spans import SpanIndex
+from dragoman_network._translation._rivals import Assignment
 
 type Wishes = Mapping[str, Footprint | None]
 """The addresses that Networks ask for, by their names. None for one that has no ranges any more."""

@@ -9,10 +9,10 @@ from typing import NamedTuple
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, RegisterChecks
 from dragoman_kit.commands import kinds
 from dragoman_kit.json_access import text_at
-from dragoman_network import _default_routes, _services
-from dragoman_network._links import Link
-from dragoman_network._node_sets import NodeSet
-from dragoman_network._rivals import Assignment
+from dragoman_network._translation import _default_routes, _services
+from dragoman_network._translation._links import Link
+from dragoman_network._translation._node_sets import NodeSet
+from dragoman_network._translation._rivals import Assignment
 from dragoman_network.translate import Translation, translate
 
 

@@ -24,13 +24,13 @@ from dragoman_kit.networks import NAMESPACES_ANNOTATION, RIVALS_ANNOTATION
 from dragoman_kit.pools.overlap import Footprint
 from dragoman_kit.pools.versions import ENTRY_NODES_ANNOTATION
 from dragoman_kit.wording import some
-from dragoman_network import _precedence, _versions
-from dragoman_network._access import loses_namespace
-from dragoman_network._ranges import Ranges, Wishes
-from dragoman_network._rivals import NODES_ANNOTATION
-from dragoman_network._stored import UID_ANNOTATION, Objects, Stored, by_key, driver_of
-from dragoman_network._translations import Translations
-from dragoman_network._watches import Watches
+from dragoman_network._controller import _precedence, _versions
+from dragoman_network._controller._access import loses_namespace
+from dragoman_network._controller._translations import Translations
+from dragoman_network._controller._watches import Watches
+from dragoman_network._state._ranges import Ranges, Wishes
+from dragoman_network._state._stored import UID_ANNOTATION, Objects, Stored, by_key, driver_of
+from dragoman_network._translation._rivals import NODES_ANNOTATION
 from dragoman_network.translate import Translation
 
 _GROUP_POLL_SECONDS: Final = 0.5

@@ -10,7 +10,7 @@ from typing import Final
 
 from dragoman_hookspecs import JsonObject
 from dragoman_kit import schema
-from dragoman_network import _default_routes
+from dragoman_network._translation import _default_routes
 from dragoman_network.spec import NetworkRoute, NetworkSpec
 
 _DEFAULT: Final = {4: "0.0.0.0/0", 6: "::/0"}

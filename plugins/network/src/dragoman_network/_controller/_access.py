@@ -14,8 +14,8 @@ from dragoman_kit.generated import COLLECTIONS, RETIRED_ANNOTATION, annotated, a
 from dragoman_kit.json_access import object_at, objects_at
 from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.networks import NAMESPACES_ANNOTATION
-from dragoman_network._stored import Stored, by_key, has_lost_label
-from dragoman_network._watches import Watches
+from dragoman_network._controller._watches import Watches
+from dragoman_network._state._stored import Stored, by_key, has_lost_label
 
 
 def loses_namespace(stored: Stored, network: JsonObject) -> bool:

@@ -14,9 +14,9 @@ from typing import Any, Final
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_kit import controllers
 from dragoman_kit.json_access import object_at, objects_at
-from dragoman_network._coverage import Availability, Coverage
-from dragoman_network._status import READY, Verdict
-from dragoman_network._watches import Watches
+from dragoman_network._controller._coverage import Availability, Coverage
+from dragoman_network._controller._watches import Watches
+from dragoman_network._state._status import READY, Verdict
 from dragoman_network.translate import Translation
 
 WRITES_PER_SECOND: Final = 4

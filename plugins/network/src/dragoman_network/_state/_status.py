@@ -8,8 +8,8 @@ from dragoman_hookspecs import JsonObject
 from dragoman_kit.json_access import objects_at
 from dragoman_kit.offers import Absence, Diagnosis, Lack
 from dragoman_kit.wording import some
-from dragoman_network import _needs
-from dragoman_network._links import Link
+from dragoman_network._state import _needs
+from dragoman_network._translation._links import Link
 
 READY: Final = "Ready"
 PROGRESSING: Final = "Progressing"

@@ -14,9 +14,9 @@ from dragoman_kit.generated import PRECEDENCE_ANNOTATION, annotated, annotation,
 from dragoman_kit.json_access import list_at, object_at, objects_at
 from dragoman_kit.networks import KEPT_ANNOTATION, VLAN_ANNOTATION
 from dragoman_kit.timestamps import format_time
-from dragoman_network._entries import HARDWARE
-from dragoman_network._links import Link
-from dragoman_network._stored import Objects, Stored
+from dragoman_network._state._stored import Objects, Stored
+from dragoman_network._translation._entries import HARDWARE
+from dragoman_network._translation._links import Link
 
 _RANK: Final = re.compile(r"\S+ (~\d+ )?\S+")
 """A timestamp, the microseconds unless it is the time of the Network's creation, and the Network's name."""

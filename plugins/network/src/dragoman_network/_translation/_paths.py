@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from typing import Final
 
 from dragoman_hookspecs import Fault
-from dragoman_network import _addresses
+from dragoman_network._translation import _addresses
 from dragoman_network.spec import NetworkSpec
 
 _SHORT_FORMS: Final = ("vlan", "mtu", "dhcp", "routes", "podIfName", "namespaces", "namespaceSelector", "allowed")

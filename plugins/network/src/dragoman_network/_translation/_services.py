@@ -11,7 +11,7 @@ from typing import Final
 
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.json_access import list_at
-from dragoman_network import _default_routes
+from dragoman_network._translation import _default_routes
 from dragoman_network.spec import NetworkSpec
 
 type Subnet = IPv4Network | IPv6Network

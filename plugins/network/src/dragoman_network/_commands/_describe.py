@@ -23,10 +23,10 @@ from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.offers import Need, usable_offers
 from dragoman_kit.reports import NodeReport
 from dragoman_kit.wording import some
-from dragoman_network import _needs
-from dragoman_network._in_force import versions_in_force
-from dragoman_network._status import in_own_words
-from dragoman_network._stored import Stored, by_key
+from dragoman_network._commands._in_force import versions_in_force
+from dragoman_network._state import _needs
+from dragoman_network._state._status import in_own_words
+from dragoman_network._state._stored import Stored, by_key
 from dragoman_network.translate import Translation, translate_as_selected
 
 _BY_POD: Final = itemgetter("namespace", "pod")

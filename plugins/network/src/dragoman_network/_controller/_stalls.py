@@ -10,7 +10,7 @@ from typing import Final
 
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.json_access import objects_at
-from dragoman_network._status import STALLED
+from dragoman_network._state._status import STALLED
 
 _INVALID: Final = "InvalidSpec"
 _CONFLICTS: Final = ("NameTaken", "Refused", "AddressesRefused")

@@ -23,17 +23,18 @@ from dragoman_kit.generated import API_VERSION, COLLECTIONS, annotation
 from dragoman_kit.json_access import object_at
 from dragoman_kit.networks import KEPT_ANNOTATION
 from dragoman_kit.timestamps import format_time
-from dragoman_network import _precedence, _status, _versions
-from dragoman_network._access import Access, is_closed
-from dragoman_network._counts import Counts, is_shown_ready
-from dragoman_network._coverage import Availability
-from dragoman_network._edits import Edits, Waiting, is_conflict
-from dragoman_network._ranges import Overlap
-from dragoman_network._stalls import Stalls
-from dragoman_network._status import PROGRESSING, READY, Verdict
-from dragoman_network._stored import Objects, Stored, by_key, driver_of, has_lost_label, label_command
-from dragoman_network._translations import Translations
-from dragoman_network._watches import NETWORKS, Watches
+from dragoman_network._controller import _precedence, _versions
+from dragoman_network._controller._access import Access, is_closed
+from dragoman_network._controller._counts import Counts, is_shown_ready
+from dragoman_network._controller._coverage import Availability
+from dragoman_network._controller._edits import Edits, Waiting, is_conflict
+from dragoman_network._controller._stalls import Stalls
+from dragoman_network._controller._translations import Translations
+from dragoman_network._controller._watches import NETWORKS, Watches
+from dragoman_network._state import _status
+from dragoman_network._state._ranges import Overlap
+from dragoman_network._state._status import PROGRESSING, READY, Verdict
+from dragoman_network._state._stored import Objects, Stored, by_key, driver_of, has_lost_label, label_command
 from dragoman_network.spec import KIND
 from dragoman_network.translate import Translation
 

@@ -7,7 +7,7 @@ from typing import Annotated, Final
 from dragoman_hookspecs import InvalidConfig, rules
 from dragoman_hookspecs.values import IpAddress
 from dragoman_kit.labels import LabelRequirement
-from dragoman_network import _formats
+from dragoman_network._fields import _formats
 
 MAX_GROUPS: Final = 64
 MAX_RANGES: Final = 64

@@ -12,8 +12,8 @@ from dragoman_kit import namespace_access, schema
 from dragoman_kit.generated import annotated, annotation
 from dragoman_kit.json_access import object_at
 from dragoman_kit.pools.versions import SUPERSEDED_ANNOTATION, class_digest, digest
-from dragoman_network import _addresses
-from dragoman_network._stored import Stored
+from dragoman_network._state._stored import Stored
+from dragoman_network._translation import _addresses
 from dragoman_network.translate import Translation
 
 _SERVED_ANNOTATION: Final = "network.dragoman.dev/served-classes"

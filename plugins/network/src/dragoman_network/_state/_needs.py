@@ -6,9 +6,9 @@ from dragoman_hookspecs import JsonObject
 from dragoman_kit.json_access import objects_at, text_at
 from dragoman_kit.networks import HOST_ADDRESS
 from dragoman_kit.offers import Need, Wanted, Words
-from dragoman_network._entries import skips_addressed_nics
-from dragoman_network._links import Link
-from dragoman_network._stored import Stored, entry_names
+from dragoman_network._state._stored import Stored, entry_names
+from dragoman_network._translation._entries import skips_addressed_nics
+from dragoman_network._translation._links import Link
 
 
 def of_link(link: Link) -> Wanted:

@@ -15,7 +15,7 @@ from dragoman_kit.labels import LabelRequirement, LabelSelector
 from dragoman_kit.link_names import split_vlan_link
 from dragoman_kit.networks import VLAN_ANNOTATION, network_fragment_name
 from dragoman_kit.wording import some
-from dragoman_network import _entries
+from dragoman_network._translation import _entries
 from dragoman_network.spec import NetworkSpec
 
 

@@ -13,9 +13,9 @@ from prometheus_client.core import GaugeMetricFamily, Metric
 
 from dragoman_kit.json_access import list_at
 from dragoman_kit.offers import Diagnosis, Need, Nodes, diagnose
-from dragoman_network import _needs, _status
-from dragoman_network._status import MAX_NAMED_NODES, Verdict
-from dragoman_network._watches import Watches
+from dragoman_network._controller._watches import Watches
+from dragoman_network._state import _needs, _status
+from dragoman_network._state._status import MAX_NAMED_NODES, Verdict
 from dragoman_network.translate import Translation
 
 type _Names = frozenset[str]

@@ -29,8 +29,10 @@ from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.offers import Wanted
 from dragoman_kit.schema import dotted, unknown_key
 from dragoman_kit.wording import similar_names
-from dragoman_network import _needs, _paths, _surroundings
-from dragoman_network._in_force import entries_in_force
+from dragoman_network._commands import _surroundings
+from dragoman_network._commands._in_force import entries_in_force
+from dragoman_network._state import _needs
+from dragoman_network._translation import _paths
 from dragoman_network.spec import KIND
 from dragoman_network.translate import translate, translate_as_selected
 

@@ -1,0 +1,1 @@
+"""What Networks add to ``config check``, ``config diff``, ``explain``, ``status`` and ``gather``."""

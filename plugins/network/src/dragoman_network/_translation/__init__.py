@@ -1,0 +1,1 @@
+"""The steps of ``translate``. Each reads only a Network's ``spec``, and none reads a cluster."""
