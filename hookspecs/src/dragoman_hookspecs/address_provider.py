@@ -155,7 +155,7 @@ class AssignAddresses:
     """The addresses in ``lease.assigned`` that other machines use, without a prefix length, each with that machine's
     MAC. Return other addresses without waiting, or ``lease.assigned`` if the device must keep those."""
     may_replace: bool = True
-    """False if the device has tried enough addresses. Then only take note of ``taken``."""
+    """Always True."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -315,6 +315,12 @@ class AssignedAddresses:
     """Whether the source turns off ``Safeguards.probe``."""
     forwarding: bool = False
     """Turns the parameter ``forwarding`` on, unless that is set."""
+    drawn: tuple[str, ...] = ()
+    """Those of ``addresses`` that the provider chose itself for this claim, and would exchange if they were taken.
+    Fixed and requested addresses are not among them, nor are those that the owner had before."""
+    is_mac_unproven: bool = False
+    """Whether the addresses outlast the pod, and no link of this cluster has had them yet. Another cluster may then use
+    them with the same MAC, so the link probes from another one."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -20,7 +20,7 @@ from dragoman_hookspecs import AddressConflict, ContainerEdits, DeviceError, Dra
 
 MAX_REPLACEMENTS: Final = 3
 PAUSE_SECONDS: Final = 300.0
-"""How long a device that has had ``MAX_REPLACEMENTS`` keeps its address, so that it does not go through the pool."""
+"""How long a device that has had ``MAX_REPLACEMENTS`` tries only one address at each retry."""
 
 
 class TakenAddresses:
@@ -59,17 +59,12 @@ class TakenAddresses:
 
         now = context.clock.monotonic()
         recent = [time for time in self._replaced_at.get(row.key, ()) if now - time < PAUSE_SECONDS]
-        may_replace = len(recent) < MAX_REPLACEMENTS
         try:
             # The class as it was allocated decides whether the pool still goes with this link.
             claim = await context.claims.read(row.claim)
-            replaced = await allocation_steps.assign_addresses(context, claim, row, taken, may_replace=may_replace)
+            replaced = await allocation_steps.assign_addresses(context, claim, row, taken)
         except DragomanError as error:
             raise DeviceError(f"{conflict}, and the pod gets no other: {error}") from error
-        if not may_replace:
-            raise DeviceError(
-                f"{conflict}, and {MAX_REPLACEMENTS} others were taken too; {exclude}, and recreate the pod"
-            )
         if replaced.addresses == row.addresses:
             raise waits
 
@@ -77,6 +72,10 @@ class TakenAddresses:
         context.ledger.put_allocations([replaced])
         self._replaced_at[row.key] = [*recent, now]
         await context.ledger.flush()
+        if len(recent) >= MAX_REPLACEMENTS:
+            raise DeviceError(
+                f"{conflict}, and {MAX_REPLACEMENTS} others were taken too; {exclude}, and recreate the pod"
+            )
 
         message = f"{conflict}; trying {' and '.join(sorted(_assigned(replaced)))} instead; {exclude}"
         logger.bind(claim=row.claim.label, device=row.key.device, pod=sandbox.label).warning("{}", message)

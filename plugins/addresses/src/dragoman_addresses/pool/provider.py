@@ -208,7 +208,7 @@ class _Session:
         self._taken.add(self._cache.pool(lease.source, request.allocation.claim_namespace), request.taken)
         self._wakeup.set()
         # Do not wait for an address: the runtime starts no other pod meanwhile, and the agent retries anyway.
-        return self.assign(request, timeout=0) if request.may_replace else lease.assigned
+        return self.assign(request, timeout=0)
 
     def _wait_for_addresses(
         self, request: AssignAddresses, guest: GuestLink | None, timeout: float
