@@ -12,6 +12,7 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any
 
+from dragoman.model.conflicts.contest import EntryKey
 from dragoman.model.devices.pools import PoolConfig
 from dragoman.reload.fragments.fragment import KIND, Entry, Fragment, as_added, entry_classes
 from dragoman.settings import Loaded, Settings
@@ -20,9 +21,6 @@ from dragoman.settings.sections import decode_section, is_disabled
 from dragoman_hookspecs import DeviceManager, Fault, InvalidConfig
 from dragoman_kit import schema
 from dragoman_kit.wording import some
-
-type EntryKey = tuple[str, str]
-"""The type of a manager and the name of an entry."""
 
 _OWN = "the node's settings"
 

@@ -8,7 +8,6 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import Final, NamedTuple
 
-from dragoman.reload.fragments.fragment import Fragment
 from dragoman_hookspecs import Problem
 from dragoman_kit.causes import not_offered
 from dragoman_kit.wording import some
@@ -20,7 +19,9 @@ class Refusal(NamedTuple):
     """Why a fragment's Network cannot use some of its parents on this node."""
 
     manager: str
-    fragment: Fragment
+    network: str
+    fragment: str
+    """The name of the object."""
     evidence: str
     general_evidence: str
     """The same without names, so that it fits other Networks too."""
@@ -48,9 +49,9 @@ class Refusals:
         They are not among the cause's own ``entries``, of which a report has only a few.
         """
         for (manager, evidence), group in self._groups.items():
-            yield _cause(manager, evidence, group), [each.fragment.object_name for each in group if each.is_total]
+            yield _cause(manager, evidence, group), [each.fragment for each in group if each.is_total]
 
 
 def _cause(manager: str, evidence: str, group: Iterable[Refusal]) -> Problem:
-    networks = some(list(dict.fromkeys(each.fragment.network for each in group)))
+    networks = some(list(dict.fromkeys(each.network for each in group)))
     return not_offered("EntryConflict", f"{manager} devices of network {networks} are not offered", evidence)
