@@ -51,7 +51,9 @@ ORIGIN_ANNOTATION: Final = "dragoman.dev/origin"
 PRECEDENCE_ANNOTATION: Final = "dragoman.dev/precedence"
 """On a fragment: a text that begins with a timestamp. Nodes rank fragments by it, in place of their creation times."""
 RETIRED_ANNOTATION: Final = "dragoman.dev/retired"
-"""On a pool: ``true`` if its network no longer has it, so that it is only kept for the claims that use it."""
+"""On a pool: ``true`` if its network no longer has it, so that it is only kept for the claims that use it.
+
+Any other pool or fragment with a record has it with an empty value. See ``dragoman_kit.annotations``."""
 LINK_ANNOTATION: Final = "dragoman.dev/link"
 """On a pool: its network's parent and VLAN, such as ``eth1/0``. The parent is empty if only the nodes know it."""
 
@@ -141,7 +143,7 @@ def is_as_generated(pool: JsonObject) -> bool:
 
 def annotation(body: JsonObject, key: str) -> str:
     """Return an annotation of an object, or ""."""
-    return str((body["metadata"].get("annotations") or {}).get(key, ""))
+    return str(object_at(body, "metadata", "annotations").get(key, ""))
 
 
 def annotated(body: JsonObject, key: str, value: str) -> JsonObject:

@@ -18,14 +18,14 @@ from dragoman_addresses.controller.claims import Usage, usages
 from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, FIXED, Reservation
 from dragoman_addresses.spec import Pool, StoredPool, read_pools
 from dragoman_hookspecs import Connect, JsonObject
+from dragoman_kit.annotations import PoolAnnotations
 from dragoman_kit.claims import reported_devices
 from dragoman_kit.commands import kinds, manifests
 from dragoman_kit.commands.reader import CompactReader
 from dragoman_kit.commands.terminal import printable, table
 from dragoman_kit.documents import to_yaml
-from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import objects_at, text_at
-from dragoman_kit.networks import NETWORK_ANNOTATION, network_of
+from dragoman_kit.networks import network_of
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.spec import network_named
 
@@ -174,7 +174,7 @@ def _of_network(name: str | None, objects: Mapping[str, Sequence[JsonObject]]) -
     """
     if not name:
         return None
-    has_pool = any(annotation(body, NETWORK_ANNOTATION) == name for body in objects["AddressPool"])
+    has_pool = any(PoolAnnotations(body).network == name for body in objects["AddressPool"])
     links = {
         (claim["metadata"]["namespace"], claim["metadata"]["name"], device.interface)
         for claim in objects["ResourceClaim"]

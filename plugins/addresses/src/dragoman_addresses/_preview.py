@@ -6,8 +6,8 @@ from dataclasses import replace
 from dragoman_addresses import _fixed_preview
 from dragoman_addresses.spec import Pool, RefusedPool, StoredPool, compare_pools
 from dragoman_hookspecs import Consequence, PreviewChange
+from dragoman_kit.annotations import PoolAnnotations
 from dragoman_kit.commands.kinds import ADDRESS_POOLS
-from dragoman_kit.generated import ORIGIN_ANNOTATION, annotation
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
 
@@ -20,7 +20,7 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
     stored_after = [StoredPool.of(body) for body in bodies_after]
 
     # A generated pool is named by what the user wrote.
-    origins = {body["metadata"]["name"]: annotation(body, ORIGIN_ANNOTATION) for body in bodies_after}
+    origins = {body["metadata"]["name"]: PoolAnnotations(body).origin for body in bodies_after}
 
     # The controller of Networks stores no ranges that overlap those in force, so a changed Network counts as newest.
     before = {stored.name: stored.pool for stored in stored_before}

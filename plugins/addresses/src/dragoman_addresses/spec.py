@@ -13,16 +13,16 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 
 from dragoman_hookspecs import AssignedAddresses, DeviceError, Fault, InvalidConfig, JsonObject, Route
-from dragoman_kit import generated, schema
-from dragoman_kit.json_access import object_at, objects_at
+from dragoman_kit import schema
+from dragoman_kit.annotations import PoolAnnotations
+from dragoman_kit.json_access import objects_at
+from dragoman_kit.labels import LabelRequirement
 from dragoman_kit.namespace_access import NamespaceAccess
-from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.fixed import FixedItem
 from dragoman_kit.pools.ipset import IpSet
 from dragoman_kit.pools.overlap import Footprint, overlaps
 from dragoman_kit.pools.spec import PoolSpec, Subnet, WhereaboutsSpec, read_spec, routes_in, usable_ranges
-from dragoman_kit.pools.versions import ENTRY_NODES_ANNOTATION, SUPERSEDED_ANNOTATION
 
 API_VERSION = "dragoman.dev/v1alpha1"
 POOLS = f"/apis/{API_VERSION}/addresspools"
@@ -59,8 +59,8 @@ class Pool:
     """The key of the node label that decides from which subnets a node assigns."""
     remote_subnets: tuple[range, ...] = ()
     """Once the pool is narrowed to a node's group: the other groups' subnets, which lie behind the gateway."""
-    entry_nodes: str = ""
-    """The text of its ``ENTRY_NODES_ANNOTATION``."""
+    entry_nodes: Mapping[str, LabelRequirement | None] | None = None
+    """If the groups of its Network have ranges: the condition on the nodes of each entry."""
     empty_values: tuple[Fault, ...] = ()
     """The errors of keys that restrict something and have no value. The pool then serves only prepared claims."""
     skips_probe: bool = False
@@ -205,9 +205,7 @@ class StoredPool:
         # Timestamps count whole seconds. Within one second, a pool that was already accepted is the older one.
         accepted = bool((body.get("status") or {}).get("size"))
         age = (body["metadata"].get("creationTimestamp", ""), not accepted)
-        return cls(
-            body["metadata"]["name"], age, pool, NETWORK_ANNOTATION in object_at(body, "metadata", "annotations")
-        )
+        return cls(body["metadata"]["name"], age, pool, of_network=bool(PoolAnnotations(body).network))
 
 
 def read_pools(objects: Iterable[JsonObject]) -> dict[str, Pool | RefusedPool]:
@@ -241,9 +239,6 @@ def read_pool(body: JsonObject) -> Pool:
     except RecursionError:
         raise InvalidConfig.at("spec", "is nested too deeply") from None
 
-    if generated.annotation(body, generated.DIGEST_ANNOTATION) and not generated.is_as_generated(body):
-        pool = replace(pool, hand_edited=bool(generated.annotation(body, generated.ORIGIN_ANNOTATION)))
-
     status = body.get("status") or {}
     conditions = status.get("conditions") or ()
     low = any((condition.get("type"), condition.get("status")) == ("Low", "True") for condition in conditions)
@@ -255,18 +250,20 @@ def read_pool(body: JsonObject) -> Pool:
     was_accepted = bool(status.get("size"))
     renamed = was_accepted and status.get("network", "") != (body["spec"].get("network") or "")
 
+    annotations = PoolAnnotations(body)
     return replace(
         pool,
         low=low,
         reserved=reserved,
         links=frozenset((link["parent"], link.get("vlan", 0)) for link in objects_at(status, "links")),
-        declared_link=generated.link_of(body),
+        declared_link=annotations.link,
         renamed=renamed,
-        origin=generated.annotation(body, generated.ORIGIN_ANNOTATION),
-        of_network=NETWORK_ANNOTATION in object_at(body, "metadata", "annotations"),
-        retired=generated.annotation(body, generated.RETIRED_ANNOTATION) == "true",
-        entry_nodes=generated.annotation(body, ENTRY_NODES_ANNOTATION),
-        superseded=frozenset(generated.annotation(body, SUPERSEDED_ANNOTATION).split()),
+        origin=annotations.origin,
+        of_network=bool(annotations.network),
+        retired=annotations.is_retired,
+        hand_edited=annotations.is_hand_edited,
+        entry_nodes=annotations.entry_nodes,
+        superseded=frozenset(annotations.superseded_classes),
     )
 
 

@@ -12,6 +12,7 @@ from typing import Final
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, rules
 from dragoman_kit import entries, generated, parameter_rules, schema
+from dragoman_kit.annotations import DRIVER_ANNOTATION
 from dragoman_kit.json_access import text_at
 from dragoman_kit.link_names import NUMBER, ONE_LINK_ANNOTATION
 from dragoman_kit.networks import HOST_ADDRESS, NETWORK_ANNOTATION
@@ -95,7 +96,7 @@ def translate(body: JsonObject, driver: str, *, may_share: bool = True) -> Trans
     for manifest in (pool, *(link.fragment for link in links), device_class):
         metadata = manifest["metadata"]
         metadata["labels"] = {DRIVER_LABEL: driver}
-        origin = {NETWORK_ANNOTATION: name, generated.ORIGIN_ANNOTATION: f"network {name}", DRIVER_LABEL: driver}
+        origin = {NETWORK_ANNOTATION: name, generated.ORIGIN_ANNOTATION: f"network {name}", DRIVER_ANNOTATION: driver}
         metadata["annotations"] = metadata.get("annotations", {}) | origin
 
     return Translation(

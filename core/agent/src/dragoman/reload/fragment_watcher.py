@@ -244,7 +244,7 @@ class Fragments:
             message = f"{fragment.title} is left out: {_why(fragment, faults)}"
             advice = (
                 "correct it, or the node's settings"
-                if fragment.origin
+                if fragment.annotations.origin
                 else "correct it; dragoman config check tests it"
             )
             yield ReportedProblem(reason=REASON, message=message, advice=advice)
@@ -278,4 +278,4 @@ def _plugin_missing(key: str) -> ReportedProblem:
 
 def _why(fragment: Fragment, faults: Sequence[Fault]) -> str:
     """Join the faults. Leave out their paths if the fragment is generated, since its user has never seen it."""
-    return "; ".join(fault.message if fragment.origin else str(fault) for fault in faults)
+    return "; ".join(fault.message if fragment.annotations.origin else str(fault) for fault in faults)

@@ -10,9 +10,11 @@ from http import HTTPStatus
 from typing import Protocol
 
 from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, api_path
+from dragoman_kit.annotations import PoolAnnotations
+from dragoman_kit.annotations._record import with_retired
 from dragoman_kit.controllers._kept_fragments import KeptFragments
 from dragoman_kit.controllers._repair_limiter import DRY_RUN
-from dragoman_kit.generated import COLLECTIONS, RETIRED_ANNOTATION, annotated, annotation, with_digest
+from dragoman_kit.generated import COLLECTIONS, annotated, annotation, with_digest
 
 type _Objects = Mapping[tuple[str, str], JsonObject]
 """By kind and name."""
@@ -116,9 +118,9 @@ class GeneratedObjects[K: Hashable]:
             if kind == "DeviceClass":
                 self._cluster.delete(path, uid=uid)
                 self._class_replaced(body, None)
-            elif kind == "AddressPool" and not annotation(body, RETIRED_ANNOTATION):
+            elif kind == "AddressPool" and not PoolAnnotations(body).is_retired:
                 # Its event causes the next pass.
-                self._cluster.update(path, annotated(body, RETIRED_ANNOTATION, "true"))
+                self._cluster.update(path, with_retired(body, is_retired=True))
             elif not annotation(body, self._kept_annotation) and grace_left > 0:
                 waits.append(grace_left)
             else:
@@ -163,9 +165,11 @@ class GeneratedObjects[K: Hashable]:
 
     def _repaired(self, stored: JsonObject, wanted: JsonObject) -> JsonObject:
         """Return the stored object as it is wanted, and so not outdated. Labels and annotations of others are kept."""
+        if PoolAnnotations(stored).is_retired:
+            stored = with_retired(stored, is_retired=False)
         metadata = stored["metadata"]
         wanted = with_digest(wanted) if wanted["kind"] == "AddressPool" else wanted
-        own = {self._kept_annotation: "", RETIRED_ANNOTATION: ""} | wanted["metadata"]["annotations"]
+        own = {self._kept_annotation: ""} | wanted["metadata"]["annotations"]
         annotations = (metadata.get("annotations") or {}) | own
         annotations = {key: value for key, value in annotations.items() if value or key not in own}
         labels = (metadata.get("labels") or {}) | wanted["metadata"]["labels"]

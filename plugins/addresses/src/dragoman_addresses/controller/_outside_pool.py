@@ -17,8 +17,9 @@ from dragoman_addresses.controller._watches import PoolRecord, Watches
 from dragoman_addresses.pool._reservations import FIXED, OUTSIDE_POOL, RESERVATIONS, Reservation, find
 from dragoman_addresses.spec import POOLS, Pool, StoredPool
 from dragoman_hookspecs import Cluster, Context, JsonObject, api_path
+from dragoman_kit.annotations import PoolAnnotations
 from dragoman_kit.controllers import WorkQueue
-from dragoman_kit.generated import annotation, is_as_generated
+from dragoman_kit.generated import annotation
 from dragoman_kit.pools import ipset
 from dragoman_kit.timestamps import format_time, parse_time
 
@@ -107,7 +108,7 @@ def _in_force(record: PoolRecord | None) -> _Version | None:
     if record is None or not isinstance(pool := record.stored.pool, Pool):
         return None
     is_accepted = pool.other_gateways is not None and not pool.refusal
-    if pool.retired or not is_accepted or (pool.origin and not is_as_generated(record.body)):
+    if pool.retired or not is_accepted or (pool.origin and not PoolAnnotations(record.body).is_as_generated):
         return None
     metadata = record.body["metadata"]
     return _Version(metadata["uid"], metadata.get("generation", 0))

@@ -36,8 +36,8 @@ from dragoman_addresses.pool._reservations import (
 from dragoman_addresses.settings import ControllerSettings
 from dragoman_addresses.spec import BLOCKS, POOLS, Pool, StoredPool
 from dragoman_hookspecs import Cluster, Context, Problem, api_path
+from dragoman_kit.annotations import PoolAnnotations
 from dragoman_kit.controllers import WorkQueue
-from dragoman_kit.generated import is_as_generated
 from dragoman_kit.pools import ipset
 from dragoman_kit.wording import some
 
@@ -286,7 +286,9 @@ class Reservations:
 def _is_ordinary(record: PoolRecord) -> bool:
     """Return whether a pool is valid and not stable. A generated pool counts only as its controller wrote it."""
     pool = record.stored.pool
-    return isinstance(pool, Pool) and not pool.stable and (not pool.origin or is_as_generated(record.body))
+    return (
+        isinstance(pool, Pool) and not pool.stable and (not pool.origin or PoolAnnotations(record.body).is_as_generated)
+    )
 
 
 def _pool_missing(pool: str, reservations: list[str]) -> Problem:

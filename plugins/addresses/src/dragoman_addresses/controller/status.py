@@ -10,9 +10,8 @@ from typing import NamedTuple
 
 from dragoman_addresses.spec import Pool, RefusedPool
 from dragoman_hookspecs import JsonObject, Problem
-from dragoman_kit.generated import RETIRED_ANNOTATION, annotation
-from dragoman_kit.json_access import object_at, objects_at
-from dragoman_kit.networks import NETWORK_ANNOTATION
+from dragoman_kit.annotations import PoolAnnotations
+from dragoman_kit.json_access import objects_at
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
 
@@ -88,7 +87,7 @@ def unlisted(body: JsonObject, reserved: Sequence[int]) -> Problem | None:
         return None
 
     name = body["metadata"]["name"]
-    if NETWORK_ANNOTATION in object_at(body, "metadata", "annotations"):
+    if PoolAnnotations(body).network:
         title, where = f"network {name}", "the Network"
     else:
         title, where = f"AddressPool {name}", "the pool, or in the definition that it comes from"
@@ -133,7 +132,7 @@ def pool_status(
         status["reserved"] = [str(ipset.ip(address)) for address in reserved[:MAX_RESERVED]]
     # Written even if it is empty, because nodes take it as the sign that the pool was compared with the others.
     # A retired pool can return with the same generation, and must then be compared with the pool that replaced it.
-    if not is_refused and not annotation(body, RETIRED_ANNOTATION):
+    if not is_refused and not PoolAnnotations(body).is_retired:
         status["otherGateways"] = [str(ipset.ip(address)) for address in other_gateways]
     status["conditions"] = _with_transition_times(conditions, body, now)
     return status

@@ -13,7 +13,6 @@ from dragoman_kit import entries
 from dragoman_kit.json_access import object_at
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
-from dragoman_kit.pools.versions import entry_nodes
 
 
 def node_labels(cluster: Cluster, node: str) -> Mapping[str, str]:
@@ -24,7 +23,7 @@ def node_labels(cluster: Cluster, node: str) -> Mapping[str, str]:
 def on_node(pool: Pool, request: AssignAddresses, read_labels: Callable[[], Mapping[str, str]]) -> Pool:
     """Return the pool as it is on this node. Raises ``DragomanError``."""
     if not pool.group_by:
-        if pool.entry_nodes:
+        if pool.entry_nodes is not None:
             raise DeviceError(f"the API server has dropped the groups of {pool.title}; upgrade the AddressPool CRD")
         return pool
 
@@ -33,7 +32,7 @@ def on_node(pool: Pool, request: AssignAddresses, read_labels: Callable[[], Mapp
     label = f"no label {pool.group_by}" if value is None else f"the label {pool.group_by}={value}"
     # The agent withdraws the device of the node's former group, but a pod may have been placed just before.
     entry = str(request.allocation.device.attributes.get(entries.ATTRIBUTE, ""))
-    if (nodes := entry_nodes(pool.entry_nodes, entry)) and not nodes.matches(labels):
+    if (nodes := (pool.entry_nodes or {}).get(entry)) and not nodes.matches(labels):
         raise DeviceError(
             f"this node now has {label}, for which network {pool.name} has another link; recreate the pod"
         )

@@ -6,11 +6,11 @@ from datetime import datetime
 from functools import cache, cached_property
 
 from dragoman_hookspecs import DragomanError, JsonObject, ObjectReader
+from dragoman_kit.annotations import FragmentAnnotations
 from dragoman_kit.causes import NodeCauses
 from dragoman_kit.commands.kinds import CONFIG_FRAGMENTS
-from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import text_at
-from dragoman_kit.networks import KEPT_ANNOTATION, network_of_fragment
+from dragoman_kit.networks import network_of_fragment
 from dragoman_kit.reports import NodeReport
 
 type ReadReports = Callable[[Set[str]], Sequence[JsonObject] | None]
@@ -89,7 +89,7 @@ class Agents:
     def _fragments_in_force(self) -> set[str] | None:
         if not (fragments := self._objects.list(CONFIG_FRAGMENTS)):
             return None
-        return {body["metadata"]["name"] for body in fragments if not annotation(body, KEPT_ANNOTATION)}
+        return {body["metadata"]["name"] for body in fragments if not FragmentAnnotations(body).is_kept}
 
 
 def _read(reports: ReadReports, nodes: Set[str]) -> Iterable[JsonObject]:

@@ -13,9 +13,8 @@ from dragoman_explain._outdated import addressing
 from dragoman_explain._outdated.devices import Candidate
 from dragoman_explain._outdated.records import Offer, PodLink
 from dragoman_hookspecs import JsonObject
-from dragoman_kit.generated import annotation
+from dragoman_kit.annotations import PoolAnnotations
 from dragoman_kit.json_access import object_at, objects_at
-from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.wording import some
 
 
@@ -133,7 +132,7 @@ def _small_mtu(mtu: int, parent: str, parent_mtu: int, nodes: str) -> Obstacle:
 
 def of_pool(name: str, pool: JsonObject | None, links: Sequence[PodLink]) -> Iterator[tuple[PodLink, Obstacle]]:
     """Yield the links that could get no address from a pool, if all of them were recreated."""
-    is_of_network = pool is not None and bool(annotation(pool, NETWORK_ANNOTATION))
+    is_of_network = pool is not None and bool(PoolAnnotations(pool).network)
     title = f"network {name}" if is_of_network else f"AddressPool {name}"
     if pool is None:
         yield from ((link, Obstacle(f"{title} does not exist", "create it, or correct addressFrom")) for link in links)

@@ -10,7 +10,7 @@ import threading
 from collections.abc import Iterable, Iterator
 
 from dragoman_hookspecs import JsonObject
-from dragoman_kit.generated import RETIRED_ANNOTATION, annotation
+from dragoman_kit.annotations import PoolAnnotations
 from dragoman_kit.json_access import objects_at
 from dragoman_multus._controller.watches import Watches
 from dragoman_multus._definition.network import NetworkName
@@ -48,7 +48,7 @@ class Retirements:
 
 
 def _active_pools(objects: Iterable[JsonObject]) -> Iterator[JsonObject]:
-    return (body for body in objects if objects_at(body, "spec", "ranges") and not annotation(body, RETIRED_ANNOTATION))
+    return (body for body in objects if objects_at(body, "spec", "ranges") and not PoolAnnotations(body).is_retired)
 
 
 def _subnets(pools: Iterable[JsonObject]) -> list[ipaddress.IPv4Network | ipaddress.IPv6Network]:

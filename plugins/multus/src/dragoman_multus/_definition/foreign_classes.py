@@ -16,6 +16,7 @@ from dragoman_allocator.errors import InvalidInput
 from dragoman_allocator.objects import Device
 from dragoman_hookspecs import ConfigWarning, Fault, JsonObject
 from dragoman_kit import entries
+from dragoman_kit.annotations import FragmentAnnotations
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.networks import DefinitionEntry
 from dragoman_kit.wording import some
@@ -77,8 +78,7 @@ def _definition_entries(fragments: Sequence[JsonObject]) -> dict[str, Definition
     """Return the entries that only definitions have, by name."""
     sources: dict[str, list[tuple[str, str]]] = defaultdict(list)
     for body in fragments:
-        metadata = object_at(body, "metadata")
-        source = text_at(metadata, "name"), text_at(metadata, "annotations", DefinitionEntry.ANNOTATION)
+        source = text_at(body, "metadata", "name"), FragmentAnnotations(body).definition
         sections = object_at(body, "spec", "spec", "deviceManagerConfigs")
         for manager in sections:
             for key in object_at(sections, manager):

@@ -13,13 +13,12 @@ from typing import Final
 from dragoman_allocator import quantity
 from dragoman_hookspecs import ExplainNetwork, InvalidConfig, JsonObject, ObjectKind, Section
 from dragoman_kit import entries
+from dragoman_kit.annotations import FragmentAnnotations
 from dragoman_kit.claims import classes_by_request, device_classes, reported_devices
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.offers import Survey
 from dragoman_kit.controllers import ClaimedDevice
-from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import object_at, objects_at, text_at
-from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.offers import Need, usable_offers
 from dragoman_kit.reports import NodeReport
 from dragoman_kit.wording import some
@@ -37,7 +36,7 @@ def describe(request: ExplainNetwork) -> Iterator[Section]:
     name = request.network["metadata"]["name"]
     stored = versions_in_force(request.objects, request.driver).get(name) or Stored(name, {})
     listed = request.objects.list(kinds.CONFIG_FRAGMENTS) or ()
-    fragments = by_key(*(body for body in listed if annotation(body, NETWORK_ANNOTATION) == name))
+    fragments = by_key(*(body for body in listed if FragmentAnnotations(body).network == name))
     stored = Stored(name, {**stored.objects, **fragments}).in_force()
 
     written = None

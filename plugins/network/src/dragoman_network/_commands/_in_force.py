@@ -3,9 +3,8 @@
 from collections import defaultdict
 
 from dragoman_hookspecs import JsonObject, ObjectReader
+from dragoman_kit.annotations import GeneratedAnnotations
 from dragoman_kit.commands import kinds
-from dragoman_kit.generated import annotation
-from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_network._state._stored import Stored, driver_of, has_lost_label
 
 
@@ -15,7 +14,7 @@ def versions_in_force(objects: ObjectReader, driver: str) -> dict[str, Stored]:
     for kind in (kinds.DEVICE_CLASSES, kinds.ADDRESS_POOLS):
         for body in objects.list(kind) or ():
             if driver_of(body) == driver or has_lost_label(body, driver):
-                by_network[annotation(body, NETWORK_ANNOTATION)][kind.kind, body["metadata"]["name"]] = body
+                by_network[GeneratedAnnotations(body).network][kind.kind, body["metadata"]["name"]] = body
     return {name: Stored(name, stored).in_force() for name, stored in by_network.items()}
 
 

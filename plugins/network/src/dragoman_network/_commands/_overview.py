@@ -7,12 +7,11 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from dragoman_hookspecs import Cause, ExplainStatus, InvalidConfig, JsonObject, NetworkSummary, Problem
 from dragoman_kit import entries
+from dragoman_kit.annotations import FragmentAnnotations, GeneratedAnnotations
 from dragoman_kit.causes import NodeCauses
 from dragoman_kit.commands import kinds, offers
 from dragoman_kit.commands.kinds import NETWORKS
-from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import object_at, objects_at, text_at
-from dragoman_kit.networks import KEPT_ANNOTATION, NETWORK_ANNOTATION
 from dragoman_kit.offers import Nodes
 from dragoman_kit.wording import some
 from dragoman_network._commands._in_force import versions_in_force
@@ -102,7 +101,7 @@ def _lost_labels(request: ExplainStatus) -> Iterator[Problem]:
     for kind in (kinds.DEVICE_CLASSES, kinds.ADDRESS_POOLS, kinds.CONFIG_FRAGMENTS):
         for body in request.objects.list(kind) or ():
             if has_lost_label(body, request.driver):
-                name, network = body["metadata"]["name"], annotation(body, NETWORK_ANNOTATION)
+                name, network = body["metadata"]["name"], GeneratedAnnotations(body).network
                 effect = "change or remove it" if network in existing else "remove it, although the Network is gone"
                 yield Problem(
                     reason="NetworkLabelLost",
@@ -117,8 +116,9 @@ def _refusing_nodes(request: ExplainStatus) -> dict[str, set[str]]:
     nodes = Nodes(filter(None, reports))
     refusing: defaultdict[str, set[str]] = defaultdict(set)
     for fragment in request.objects.list(kinds.CONFIG_FRAGMENTS) or ():
-        if not annotation(fragment, KEPT_ANNOTATION):
-            refusing[annotation(fragment, NETWORK_ANNOTATION)].update(nodes.withholding(fragment["metadata"]["name"]))
+        annotations = FragmentAnnotations(fragment)
+        if not annotations.is_kept:
+            refusing[annotations.network].update(nodes.withholding(fragment["metadata"]["name"]))
     return refusing
 
 

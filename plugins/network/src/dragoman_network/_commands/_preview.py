@@ -11,13 +11,13 @@ from functools import cached_property
 
 from dragoman_hookspecs import Consequence, InvalidConfig, JsonObject, ObjectKind, ObjectReader, PreviewChange
 from dragoman_kit import entries, titles
+from dragoman_kit.annotations import GeneratedAnnotations
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.kinds import NETWORKS
 from dragoman_kit.commands.namespace_change import NamespaceChange
 from dragoman_kit.commands.offers import Survey
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.namespace_access import NamespaceAccess
-from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.offers import Absence, Diagnosis, Lack, Need, Offer, diagnose
 from dragoman_kit.wording import some
 from dragoman_network._commands._in_force import entries_in_force
@@ -93,7 +93,7 @@ class _Cluster:
         pools = [kinds.ADDRESS_POOLS] if _has_ranges(network) else []
         for kind in (kinds.DEVICE_CLASSES, *pools):
             other = _by_name(self._objects, kind).get(name)
-            if other and text_at(other, "metadata", "annotations", NETWORK_ANNOTATION) != name:
+            if other and GeneratedAnnotations(other).network != name:
                 return kind.kind
         return ""
 

@@ -10,7 +10,8 @@ from http import HTTPStatus
 
 from dragoman_hookspecs import ApiRefused, Cluster, Context, DragomanError, JsonObject, api_path
 from dragoman_kit import controllers
-from dragoman_kit.generated import COLLECTIONS, RETIRED_ANNOTATION, annotated, annotation
+from dragoman_kit.annotations import FragmentAnnotations, PoolAnnotations
+from dragoman_kit.generated import COLLECTIONS, annotated
 from dragoman_kit.json_access import object_at, objects_at
 from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.networks import NAMESPACES_ANNOTATION
@@ -81,14 +82,13 @@ class Access:
             return False
         if (remaining := _narrowed(stored.pool["spec"], allowed)) is not None:
             self._update("AddressPool", stored.pool | {"spec": remaining})
-        return not annotation(stored.pool, RETIRED_ANNOTATION)
+        return not PoolAnnotations(stored.pool).is_retired
 
     def _narrow_fragments(self, stored: Stored, allowed: NamespaceAccess) -> None:
         """Every agent receives a change of a fragment, so this is the last resort. It keeps only listed namespaces."""
         by_name = NamespaceAccess(allowed.names)
         for fragment in stored.fragments:
-            listed = annotation(fragment, NAMESPACES_ANNOTATION)
-            in_force = NamespaceAccess(tuple(filter(None, listed.split(",")))) if listed else None
+            in_force = FragmentAnnotations(fragment).namespaces
             if not by_name.covers(in_force):
                 remaining = ",".join(by_name.within(in_force).names) or ","
                 self._update("ConfigFragment", annotated(fragment, NAMESPACES_ANNOTATION, remaining))

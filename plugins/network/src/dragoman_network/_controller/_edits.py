@@ -17,6 +17,7 @@ from typing import Final
 
 from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, InvalidConfig, JsonObject, api_path
 from dragoman_kit import controllers
+from dragoman_kit.annotations import NODE_SELECTOR_ANNOTATION
 from dragoman_kit.generated import COLLECTIONS, PRECEDENCE_ANNOTATION, annotated
 from dragoman_kit.json_access import object_at
 from dragoman_kit.link_names import ONE_LINK_ANNOTATION
@@ -30,7 +31,6 @@ from dragoman_network._controller._translations import Translations
 from dragoman_network._controller._watches import Watches
 from dragoman_network._state._ranges import Ranges, Wishes
 from dragoman_network._state._stored import UID_ANNOTATION, Objects, Stored, by_key, driver_of
-from dragoman_network._translation._rivals import NODES_ANNOTATION
 from dragoman_network.translate import Translation
 
 _GROUP_POLL_SECONDS: Final = 0.5
@@ -284,5 +284,5 @@ def _annotated(
     device_class["metadata"]["annotations"].setdefault(ONE_LINK_ANNOTATION, "")
     if pool:
         pool["metadata"]["annotations"].setdefault(ENTRY_NODES_ANNOTATION, "")
-        pool["metadata"]["annotations"].setdefault(NODES_ANNOTATION, "")
+        pool["metadata"]["annotations"].setdefault(NODE_SELECTOR_ANNOTATION, "")
     return by_key(pool, *fragments, device_class)

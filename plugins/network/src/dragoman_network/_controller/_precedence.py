@@ -10,9 +10,9 @@ import time
 from typing import Final
 
 from dragoman_hookspecs import JsonObject
-from dragoman_kit.generated import PRECEDENCE_ANNOTATION, annotated, annotation, fragment_entries
+from dragoman_kit.annotations import FragmentAnnotations
+from dragoman_kit.generated import PRECEDENCE_ANNOTATION, annotated, fragment_entries
 from dragoman_kit.json_access import list_at, object_at, objects_at
-from dragoman_kit.networks import KEPT_ANNOTATION, VLAN_ANNOTATION
 from dragoman_kit.timestamps import format_time
 from dragoman_network._state._stored import Objects, Stored
 from dragoman_network._translation._entries import HARDWARE
@@ -31,12 +31,12 @@ def rank(body: JsonObject, link: Link, stored: Stored, *, has_new_rival: bool = 
     """Return the rank of a fragment of the Network ``body``. ``has_new_rival``: its edit brings a rival."""
     # A fragment keeps its rank for as long as all of its nodes have it.
     same = stored.objects.get(("ConfigFragment", link.fragment["metadata"]["name"]))
-    earlier = [same] if same and not annotation(same, KEPT_ANNOTATION) else []
+    earlier = [same] if same and not FragmentAnnotations(same).is_kept else []
     earlier += [fragment for fragment in stored.in_force().fragments if _covers(fragment, link.fragment)]
     if stored.device_class and link.entry in stored.entries and stored.has_vlan_of(link.fragment):
-        earlier.append(stored.device_class)  # in case somebody has deleted the fragment
+        earlier.append(stored.device_class)  # It repeats the precedence, in case somebody has deleted the fragment.
     for holder in () if has_new_rival else earlier:
-        if found := _RANK.match(annotation(holder, PRECEDENCE_ANNOTATION)):
+        if found := _RANK.match(FragmentAnnotations(holder).precedence):
             return found[0]
 
     # Networks that the controller sees for the first time, as after a restore, keep the order of their creation.
@@ -56,14 +56,14 @@ def ranked(body: JsonObject, link: Link, own_rank: str) -> JsonObject:
 
 def outranked(wanted: Objects, stored: Stored) -> Objects:
     """Return the Network's old fragments of hardware that come before a wanted one, each moved behind them all."""
-    fragment = max(Stored(stored.name, wanted).fragments, key=lambda each: annotation(each, PRECEDENCE_ANNOTATION))
-    precedence = annotation(fragment, PRECEDENCE_ANNOTATION)
+    fragment = max(Stored(stored.name, wanted).fragments, key=lambda each: FragmentAnnotations(each).precedence)
+    precedence = FragmentAnnotations(fragment).precedence
     return {
         ("ConfigFragment", old["metadata"]["name"]): annotated(old, PRECEDENCE_ANNOTATION, f"{precedence} ~")
         for old in stored.fragments
         if ("ConfigFragment", old["metadata"]["name"]) not in wanted
         and fragment_entries(old).keys() & fragment_entries(fragment).keys() & set(HARDWARE)
-        and annotation(old, PRECEDENCE_ANNOTATION) < precedence
+        and FragmentAnnotations(old).precedence < precedence
     }
 
 
@@ -82,9 +82,9 @@ def _request(fragment: JsonObject) -> JsonObject:
     """Return the manager of a fragment, and the settings that choose its links and their use."""
     managers = fragment_entries(fragment)
     first = next((item for items in managers.values() for item in items), {})
-    if vlan := annotation(fragment, VLAN_ANNOTATION):
+    if vlan := FragmentAnnotations(fragment).vlan:
         # So a Network keeps its rank when it moves between its own device and a shared one.
-        first = first | {"vlans": [int(vlan) if vlan.isdecimal() else vlan]}
+        first = first | {"vlans": [vlan]}
     return {key: value for key, value in first.items() if key not in _TAKE_NOTHING} | {"": list(managers)}
 
 

@@ -19,7 +19,8 @@ from dragoman_hookspecs import (
     api_path,
 )
 from dragoman_kit import controllers
-from dragoman_kit.generated import API_VERSION, COLLECTIONS, annotation
+from dragoman_kit.annotations import GeneratedAnnotations
+from dragoman_kit.generated import API_VERSION, COLLECTIONS
 from dragoman_kit.json_access import object_at
 from dragoman_kit.networks import KEPT_ANNOTATION
 from dragoman_kit.timestamps import format_time
@@ -217,7 +218,8 @@ class _Reconciler:
 
     def _in_force(self, body: JsonObject, stored: Stored) -> Stored:
         """Return the version in force, also if its class has lost the label, or is not in the cache yet."""
-        if stored.device_class is None and not all(annotation(old, KEPT_ANNOTATION) for old in stored.objects.values()):
+        are_all_kept = all(GeneratedAnnotations(old).is_kept for old in stored.objects.values())
+        if stored.device_class is None and not are_all_kept:
             found = self._watches.find("DeviceClass", stored.name)
             driver = self._context.driver_name
             if found and (driver_of(found) == driver or has_lost_label(found, driver)):

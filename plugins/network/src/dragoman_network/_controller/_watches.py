@@ -8,11 +8,11 @@ from http import HTTPStatus
 from typing import Any, Final
 
 from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, api_path
+from dragoman_kit.annotations import FragmentAnnotations, GeneratedAnnotations
 from dragoman_kit.causes import NodeCauses
 from dragoman_kit.controllers import ClaimedDevice, Index, Informer, compact, entries_by_device
-from dragoman_kit.generated import API_VERSION, COLLECTIONS, DRA_VERSION, annotation
+from dragoman_kit.generated import API_VERSION, COLLECTIONS, DRA_VERSION
 from dragoman_kit.json_access import object_at, text_at
-from dragoman_kit.networks import NETWORK_ANNOTATION, VLAN_ANNOTATION
 from dragoman_kit.nodes import NodeState
 from dragoman_kit.offers import Offer
 from dragoman_kit.pools.overlap import Footprint
@@ -150,13 +150,13 @@ class Watches:
 
     def users(self, network: str, fragment: JsonObject) -> list[Claim]:
         """Return the Network's claims that may have a device of one of its fragments, with its VLAN."""
-        names, vlan = entry_names(fragment), annotation(fragment, VLAN_ANNOTATION)
+        names, vlan = entry_names(fragment), FragmentAnnotations(fragment).vlan
 
         def published(node: str) -> list[Mapping[str, str]]:
             return [part.entries_by_device for part in self._slices.get(node)]
 
         def is_user(device: ClaimedDevice) -> bool:
-            has_vlan = vlan in ("", str(device.vlan))
+            has_vlan = vlan in (0, device.vlan)
             return device.device_class == network and has_vlan and device.may_be_of(names, published)
 
         return [claim for claim in self.claims.get(network) if any(map(is_user, claim.devices))]
@@ -199,5 +199,5 @@ def _slice(body: JsonObject) -> Slice:
 
 
 def _network_of(_name: str, body: JsonObject) -> list[str]:
-    network = annotation(body, NETWORK_ANNOTATION)
+    network = GeneratedAnnotations(body).network
     return [network] if network else []

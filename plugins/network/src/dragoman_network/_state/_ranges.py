@@ -13,10 +13,9 @@ from collections.abc import Callable, Mapping
 from typing import NamedTuple
 
 from dragoman_hookspecs import InvalidConfig, JsonObject
+from dragoman_kit.annotations import PoolAnnotations
 from dragoman_kit.controllers import Index
-from dragoman_kit.generated import RETIRED_ANNOTATION, annotation
 from dragoman_kit.json_access import objects_at
-from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.pools import overlap
 from dragoman_kit.pools.overlap import Footprint
 from dragoman_kit.pools.spec import ValidSpec, read_spec
@@ -41,8 +40,8 @@ class PoolInUse(NamedTuple):
         """Read a pool. Returns None for an invalid one."""
         if (valid := _valid_spec(json.dumps(body.get("spec")))) is None:
             return None
-        of_network, retired = annotation(body, NETWORK_ANNOTATION), annotation(body, RETIRED_ANNOTATION)
-        footprint = valid.footprint(body["metadata"]["name"], of_network=bool(of_network), retired=retired == "true")
+        name, annotations = body["metadata"]["name"], PoolAnnotations(body)
+        footprint = valid.footprint(name, of_network=bool(annotations.network), retired=annotations.is_retired)
         is_judged = (body.get("status") or {}).get("observedGeneration") == body["metadata"].get("generation")
         reasons = [condition.get("reason") for condition in objects_at(body, "status", "conditions")]
         assignment = Assignment.of(footprint, body)

@@ -10,9 +10,10 @@ from dataclasses import dataclass
 from typing import Final
 
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.annotations import FragmentAnnotations, GeneratedAnnotations
 from dragoman_kit.generated import annotation, fragment_entries
 from dragoman_kit.json_access import object_at, objects_at, text_at
-from dragoman_kit.networks import KEPT_ANNOTATION, NETWORK_ANNOTATION, NETWORK_ENTRY, RIVALS_ANNOTATION, VLAN_ANNOTATION
+from dragoman_kit.networks import NETWORK_ENTRY
 from dragoman_network.translate import DRIVER_LABEL
 
 UID_ANNOTATION: Final = "network.dragoman.dev/uid"
@@ -60,12 +61,12 @@ class Stored:
     @property
     def rivals(self) -> set[str]:
         """The Networks that its fragments list as rivals, except for those fragments that are kept for running pods."""
-        current = (fragment for fragment in self.fragments if not annotation(fragment, KEPT_ANNOTATION))
-        return {name for fragment in current for name in annotation(fragment, RIVALS_ANNOTATION).split(",") if name}
+        fragments = map(FragmentAnnotations, self.fragments)
+        return {name for fragment in fragments if not fragment.is_kept for name in fragment.rivals}
 
     def has_vlan_of(self, fragment: JsonObject) -> bool:
         """Return False if a fragment shares its entry with other VLANs, and asks for another one than the class."""
-        return annotation(fragment, VLAN_ANNOTATION) in ("", str(self.parameters.get("vlan")))
+        return str(FragmentAnnotations(fragment).vlan) in ("0", str(self.parameters.get("vlan")))
 
     def in_force(self) -> Stored:
         """Return the objects that new pods get."""
@@ -74,7 +75,7 @@ class Stored:
         def is_in_force(kind: str, body: JsonObject) -> bool:
             if kind == "ConfigFragment":
                 is_selected = not entry_names(body).isdisjoint(entries) and self.has_vlan_of(body)
-                return is_selected and not annotation(body, KEPT_ANNOTATION)
+                return is_selected and not FragmentAnnotations(body).is_kept
             return kind == "DeviceClass" or has_pool
 
         return Stored(self.name, {key: body for key, body in self.objects.items() if is_in_force(key[0], body)})
@@ -103,9 +104,8 @@ def driver_of(body: JsonObject) -> str:
 
 def has_lost_label(body: JsonObject, driver: str) -> bool:
     """Return whether an object was generated for this driver, and its label was removed or changed."""
-    # Objects of 0.1.8 name their driver only in the label.
-    owner = annotation(body, DRIVER_LABEL) or driver_of(body) or driver
-    return bool(annotation(body, NETWORK_ANNOTATION)) and owner == driver and driver_of(body) != driver
+    annotations = GeneratedAnnotations(body)
+    return bool(annotations.network) and annotations.driver in ("", driver) and driver_of(body) != driver
 
 
 def label_command(kind: str, name: str, driver: str) -> str:

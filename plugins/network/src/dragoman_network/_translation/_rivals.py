@@ -10,16 +10,15 @@ import json
 from collections.abc import Iterable
 from typing import Final, NamedTuple
 
-from dragoman_hookspecs import InvalidConfig, JsonObject
+from dragoman_hookspecs import JsonObject
 from dragoman_kit import generated, schema
+from dragoman_kit.annotations import NODE_SELECTOR_ANNOTATION, PoolAnnotations
 from dragoman_kit.labels import LabelSelector
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
 from dragoman_kit.pools.overlap import Footprint
 from dragoman_network._translation._node_sets import NodeSet
 
-NODES_ANNOTATION: Final = "network.dragoman.dev/node-selector"
-"""On a pool: its Network's ``nodeSelector`` as JSON. Without it, the Network may be on any node."""
 _MAX_SELECTOR_BYTES: Final = 16 * 1024
 """A longer selector is left out, because Kubernetes limits the size of annotations."""
 
@@ -27,14 +26,7 @@ _MAX_SELECTOR_BYTES: Final = 16 * 1024
 def with_nodes(pool: JsonObject, selector: LabelSelector | None) -> JsonObject:
     """Return a copy of a pool that names its Network's nodes."""
     text = json.dumps(schema.encode(selector), separators=(",", ":"), sort_keys=True) if selector else ""
-    return generated.annotated(pool, NODES_ANNOTATION, text if len(text) <= _MAX_SELECTOR_BYTES else "")
-
-
-def _selector_of(pool: JsonObject) -> LabelSelector | None:
-    try:
-        return schema.decode(LabelSelector, json.loads(generated.annotation(pool, NODES_ANNOTATION)))
-    except ValueError, InvalidConfig:
-        return None
+    return generated.annotated(pool, NODE_SELECTOR_ANNOTATION, text if len(text) <= _MAX_SELECTOR_BYTES else "")
 
 
 class Assignment(NamedTuple):
@@ -51,9 +43,11 @@ class Assignment(NamedTuple):
     @classmethod
     def of(cls, footprint: Footprint | None, pool: JsonObject) -> Assignment | None:
         """Return that of a Network's pool. None for any other pool, and for one without addresses."""
-        if not (footprint and footprint.of_network and footprint.ranges and (link := generated.link_of(pool))):
+        annotations = PoolAnnotations(pool)
+        if not (footprint and footprint.of_network and footprint.ranges and (link := annotations.link)):
             return None
-        return cls(footprint, *link, ipset.network_name(footprint.ranges[0].span.start), NodeSet.of(_selector_of(pool)))
+        network = ipset.network_name(footprint.ranges[0].span.start)
+        return cls(footprint, *link, network, NodeSet.of(annotations.node_selector))
 
     def common_address(self, other: Assignment) -> str:
         """Return the first address that both could assign on one wire, or ""."""

@@ -61,6 +61,9 @@ class FragmentClient:
         elif type_ == "DELETED":
             self._listed.pop(body["metadata"]["name"], None)
         else:
-            self._listed[body["metadata"]["name"]] = essentials(body)
+            name, source = body["metadata"]["name"], essentials(body)
+            if self._listed.get(name) == source:
+                return
+            self._listed[name] = source
         if self.current is self._listed:  # false until the first list is complete
             self._changed()

@@ -52,7 +52,8 @@ class Added:
     @cached_property
     def origin(self) -> str:
         """The objects that the fragments were generated from, such as ``network default/storage``, or ""."""
-        return some(list(dict.fromkeys(fragment.origin for fragment in self.fragments if fragment.origin)))
+        origins = (fragment.annotations.origin for fragment in self.fragments)
+        return some(list(dict.fromkeys(filter(None, origins))))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -21,6 +21,8 @@ from dragoman.settings.layers import Layer
 from dragoman.settings.loading import empty_values
 from dragoman_hookspecs import DeviceManager, Fault, InvalidConfig, JsonObject
 from dragoman_kit import schema
+from dragoman_kit.annotations import FragmentAnnotations
+from dragoman_kit.generated import ORIGIN_ANNOTATION
 from dragoman_kit.labels import LabelSelector
 from dragoman_kit.networks import (
     NAMESPACES_ANNOTATION,
@@ -32,13 +34,14 @@ from dragoman_kit.networks import (
 from dragoman_kit.wording import some
 
 KIND: Final = CONFIG_FRAGMENT
-PRECEDENCE_ANNOTATION: Final = "dragoman.dev/precedence"
-"""Sets a fragment's precedence. Its text begins with a timestamp, and sorts in place of the creation time.
-
-The creation time then only breaks ties.
-"""
-ORIGIN_ANNOTATION: Final = "dragoman.dev/origin"
-"""What a generated object was generated from, such as ``network default/storage``. Messages show it."""
+_ANNOTATIONS: Final = {
+    "origin": ORIGIN_ANNOTATION,
+    "definition": DefinitionEntry.ANNOTATION,
+    "namespaces": NAMESPACES_ANNOTATION,
+    "rivals": RIVALS_ANNOTATION,
+    "vlan": VLAN_ANNOTATION,
+}
+"""The annotations that a source keeps, by their keys in it. Sources are saved, so these keys are a stored format."""
 _SECTIONS: Final = f"spec.spec.{MANAGER_PART}"
 """The path of the managers' sections in a fragment: its ``spec`` has a node selector and another ``spec``."""
 
@@ -93,6 +96,12 @@ class Fragment:
     """The keys of the sections that no installed manager reads."""
     faults: tuple[Fault, ...] = ()
     """The errors that it has on any node."""
+    annotations: FragmentAnnotations = field(init=False)
+    """Those that the source keeps. The precedence is in ``age``, and the record is not among them."""
+
+    def __post_init__(self) -> None:
+        kept = {annotation: self.source[key] for key, annotation in _ANNOTATIONS.items() if key in self.source}
+        object.__setattr__(self, "annotations", FragmentAnnotations({"metadata": {"annotations": kept}}))
 
     @property
     def name(self) -> str:
@@ -110,39 +119,19 @@ class Fragment:
         return bool(self.source.get("dropIn"))
 
     @property
-    def origin(self) -> str:
-        """What it was generated from, or ""."""
-        return str(self.source.get("origin", ""))
-
-    @property
-    def definition(self) -> str:
-        """The Multus definition that the controller has generated it from, or ""."""
-        return str(self.source.get("definition", ""))
-
-    @property
     def network(self) -> str:
         """The Network that the controller has generated it from, or ""."""
         return network_of_fragment(self.object_name)
 
-    @property
-    def rivals(self) -> list[str]:
-        """The Networks that assign the same addresses as its own, in the same VLAN."""
-        return str(self.source["rivals"]).split(",") if "rivals" in self.source else []
-
-    @property
-    def vlan(self) -> int:
-        """Its Network's VLAN, if the entry is shared with the Networks of other VLANs. Otherwise 0."""
-        text = str(self.source.get("vlan", ""))
-        return int(text) if text.isdecimal() and len(text) <= len("4094") else 0
-
     def admits(self, namespace: str) -> bool:
         """Return False if the fragment is limited to other namespaces."""
-        return "namespaces" not in self.source or namespace in self.source["namespaces"].split(",")
+        access = self.annotations.namespaces
+        return access is None or access.admits(namespace, {})
 
     @property
     def title(self) -> str:
         """What messages call it."""
-        return self.origin or f"{KIND} {self.name}"
+        return self.annotations.origin or f"{KIND} {self.name}"
 
     @property
     def entry_names(self) -> list[str]:
@@ -171,7 +160,7 @@ def networks_by_entry(fragments: Iterable[Fragment]) -> dict[str, str]:
     """Return the names of the Networks or Multus definitions that have generated each entry, as a short list."""
     names: defaultdict[str, dict[str, None]] = defaultdict(dict)  # ordered sets
     for fragment in fragments:
-        if name := fragment.network or fragment.definition:
+        if name := fragment.network or fragment.annotations.definition:
             for entry in fragment.entry_names:
                 names[entry][name] = None
     return {entry: some(list(of_entry)) for entry, of_entry in names.items()}
@@ -180,20 +169,14 @@ def networks_by_entry(fragments: Iterable[Fragment]) -> dict[str, str]:
 def essentials(body: JsonObject) -> JsonObject:
     """Return the ``source`` of a fragment in the cluster: its name, precedence, spec and origin.
 
-    The rest of the object is dropped, so that a change to it, such as a new label, does not count as a change.
+    The rest of the object is dropped, so that a change to it, such as a new label or record, reloads nothing.
     """
     metadata = _mapping_or_empty(body.get("metadata"))
     annotations = _mapping_or_empty(metadata.get("annotations"))
-    created = f"{annotations.get(PRECEDENCE_ANNOTATION) or ''} {metadata.get('creationTimestamp') or ''}".strip()
-    keys = {
-        "origin": ORIGIN_ANNOTATION,
-        "definition": DefinitionEntry.ANNOTATION,
-        "namespaces": NAMESPACES_ANNOTATION,
-        "rivals": RIVALS_ANNOTATION,
-        "vlan": VLAN_ANNOTATION,
-    }
-    origin = {key: annotations[annotation] for key, annotation in keys.items() if annotations.get(annotation)}
-    return {"name": metadata.get("name", ""), "created": created, "spec": body.get("spec") or {}, **origin}
+    # With a precedence, the creation time only breaks ties.
+    created = f"{FragmentAnnotations(body).precedence} {metadata.get('creationTimestamp') or ''}".strip()
+    kept = {key: annotations[annotation] for key, annotation in _ANNOTATIONS.items() if annotations.get(annotation)}
+    return {"name": metadata.get("name", ""), "created": created, "spec": body.get("spec") or {}, **kept}
 
 
 def _mapping_or_empty(value: object) -> Mapping[str, Any]:

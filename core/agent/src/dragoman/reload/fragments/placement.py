@@ -90,7 +90,8 @@ class Placement:
             return replace(refusal, is_of_network=True) if refusal else None
 
         if key not in self._owners:
-            self._owners[key] = DefinitionEntry.of((each.object_name, each.definition) for each in added.fragments)
+            sources = ((each.object_name, each.annotations.definition) for each in added.fragments)
+            self._owners[key] = DefinitionEntry.of(sources)
         entry, report_as = self._owners[key], allocation.parameters.report_as
         if entry is None or entry.serves(allocation.device_class, report_as.name if report_as else ""):
             return None
@@ -115,7 +116,7 @@ class Placement:
             return ClassRefusal(f"it no longer allows namespace {allocation.claim_namespace}")
 
         is_shared = shares_vlans(device)
-        fragment = next((each for each in fragments if not is_shared or each.vlan == vlan), None)
+        fragment = next((each for each in fragments if not is_shared or each.annotations.vlan == vlan), None)
         if fragment is None:
             reason = f"it does not have VLAN {vlan or 0} on this node; if that lasts, recreate the pod"
             return ClassRefusal(reason, may_be_early=True)
@@ -235,8 +236,8 @@ def _contender(key: EntryKey, fragment: Fragment) -> Contender:
         title=fragment.title,
         age=fragment.age,
         network=fragment.network,
-        vlan=fragment.vlan,
-        rivals=fragment.rivals,
+        vlan=fragment.annotations.vlan,
+        rivals=fragment.annotations.rivals,
     )
 
 

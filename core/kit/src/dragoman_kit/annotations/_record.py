@@ -1,0 +1,108 @@
+"""An object's record: one JSON annotation for the facts that would make older agents refuse its spec.
+
+A reader ignores unknown fields, and takes a malformed record for an empty one. A writer drops unknown fields, so a
+rollback to a release that has records leaves nothing stale.
+
+A controller of 0.1.9 keeps the record without updating it, and may have no reason to write the object for weeks. But it
+removes an empty annotation ``dragoman.dev/retired`` from each object that it serves, as soon as it starts. So a record
+is stored with that annotation, repeats its value, and counts only while the two are equal:
+
+    dragoman.dev/retired  in the record  the last writer                     the record
+    ""                    ""             this release                        counts
+    missing               ""             0.1.9                               is stale
+    "true"                ""             0.1.9, which has retired the pool   is stale
+    "true"                "true"         this release, for a retired pool    counts
+
+0.1.9 does not serve the objects of a Network that it refuses, nor those that were already outdated. Their records stay
+as they were, as they do while no controller runs.
+"""
+
+import functools
+import json
+from typing import Any, Final
+
+import msgspec
+
+from dragoman_hookspecs import DragomanError, JsonObject
+from dragoman_kit.generated import RETIRED_ANNOTATION, annotated
+from dragoman_kit.json_access import object_at, text_at
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
+
+RECORD_ANNOTATION: Final = "dragoman.dev/record"
+"""On a fragment or pool: its ``FragmentRecord`` or ``PoolRecord`` as JSON."""
+_RETIRED: Final = "retired"
+"""The key under which a stored record repeats ``RETIRED_ANNOTATION``."""
+
+
+class FragmentRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
+    """Facts beside a ConfigFragment's spec. The default of each field is what holds without a record."""
+
+
+class PoolRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
+    """Facts beside an AddressPool's spec. The default of each field is what holds without a record."""
+
+    service_addresses: IpSet = IpSet()
+    """The addresses in its ranges that LoadBalancer Services have, without the name of the pool's layer 2 network."""
+
+
+def read_record[R: (FragmentRecord, PoolRecord)](body: JsonObject, record_type: type[R]) -> R:
+    """Return an object's record, or an empty one if it is missing, stale or malformed."""
+    record = _decode(text_at(body, "metadata", "annotations", RECORD_ANNOTATION), _retired(body), record_type)
+    assert isinstance(record, record_type)
+    return record
+
+
+def with_record(body: JsonObject, record: FragmentRecord | PoolRecord) -> JsonObject:
+    """Return a copy of an object with this record. An empty record takes no annotation."""
+    fields, defaults = (msgspec.to_builtins(each, enc_hook=_spans) for each in (record, type(record)()))
+    return _with_fields(body, {key: value for key, value in fields.items() if value != defaults[key]})
+
+
+def with_retired(body: JsonObject, *, is_retired: bool) -> JsonObject:
+    """Return a copy of a pool that is retired or in use. Its record stays, unless that was stale."""
+    fields = _fields(text_at(body, "metadata", "annotations", RECORD_ANNOTATION), _retired(body))
+    return _with_fields(annotated(body, RETIRED_ANNOTATION, "true" if is_retired else ""), fields)
+
+
+def _with_fields(body: JsonObject, fields: JsonObject) -> JsonObject:
+    retired = _retired(body) or ""
+    text = json.dumps(fields | {_RETIRED: retired}, separators=(",", ":"), sort_keys=True) if fields else ""
+    written = annotated(annotated(body, RETIRED_ANNOTATION, retired), RECORD_ANNOTATION, text)
+    if fields:
+        written["metadata"]["annotations"][RETIRED_ANNOTATION] = retired  # also if it is empty
+    return written
+
+
+def _retired(body: JsonObject) -> str | None:
+    value = object_at(body, "metadata", "annotations").get(RETIRED_ANNOTATION)
+    return value if isinstance(value, str) else None
+
+
+def _fields(text: str, retired: str | None) -> JsonObject:
+    """Return the fields of a stored record. One that is stale, or no JSON object, has none."""
+    if retired is None:
+        return {}
+    try:
+        fields = msgspec.json.decode(text, type=dict[str, Any])
+    except msgspec.DecodeError, ValueError, RecursionError:
+        return {}
+    return fields if fields.pop(_RETIRED, None) == retired else {}
+
+
+@functools.lru_cache(maxsize=256)  # A pool's status changes far more often than its record.
+def _decode(text: str, retired: str | None, record_type: type[msgspec.Struct]) -> msgspec.Struct:
+    try:
+        return msgspec.convert(_fields(text, retired), record_type, dec_hook=_addresses)
+    except msgspec.ValidationError, DragomanError:  # A field's own class may validate it, as a label selector does.
+        return record_type()
+
+
+def _spans(addresses: IpSet) -> list[str]:
+    """Encode addresses as in ``["192.0.2.7", "192.0.2.10-192.0.2.19"]``."""
+    ends = (dict.fromkeys((span.start, span.stop - 1)) for span in addresses.intervals)
+    return ["-".join(str(ipset.ip(address)) for address in of_span) for of_span in ends]
+
+
+def _addresses(_type: type, spans: object) -> IpSet:
+    return IpSet(map(ipset.parse, msgspec.convert(spans, list[str])))
