@@ -37,6 +37,7 @@ from dragoman_hookspecs import (
     Record,
     Recovered,
     Recovery,
+    Safeguards,
     Verified,
     WrittenMetadata,
 )
@@ -221,7 +222,9 @@ class FakeHooks(Hooks):
             "plan_device", type_, device.name, lambda: {"link": device.link or device.name}, allocation, others
         )
 
-    async def setup_device(self, type_: str, allocation: Allocation, plan: JsonObject) -> Prepared:
+    async def setup_device(
+        self, type_: str, allocation: Allocation, plan: JsonObject, safeguards: Safeguards | None = None
+    ) -> Prepared:
         """Set up: the target is the planned link."""
 
         def effect() -> Prepared:

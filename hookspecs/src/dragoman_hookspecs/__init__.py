@@ -58,6 +58,7 @@ from dragoman_hookspecs.allocations import (
     NetworkData,
     Parameters,
     Prepared,
+    ProbeAttempt,
     Record,
     Route,
     Safeguards,
@@ -119,6 +120,7 @@ from dragoman_hookspecs.errors import (
     ForeignLink,
     InvalidConfig,
     LinkMissing,
+    ProbeUnfinished,
     UnreachableGateway,
 )
 from dragoman_hookspecs.hooks import PROJECT, hookimpl
@@ -287,6 +289,8 @@ __all__ = [
     "PodEvent",
     "Prepared",
     "PreviewChange",
+    "ProbeAttempt",
+    "ProbeUnfinished",
     "Problem",
     "PruneMetadata",
     "RateLimit",

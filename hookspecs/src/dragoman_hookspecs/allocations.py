@@ -324,6 +324,20 @@ class AssignedAddresses:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class ProbeAttempt:
+    """How one attach probes, given what the agent knows about the link's addresses."""
+
+    is_long: bool = False
+    """Whether the link needs carrier and waits longer for answers, because a machine has answered before."""
+    is_last: bool = True
+    """If False, a silent probe raises ``ProbeUnfinished`` instead of giving the link its addresses."""
+    hides_mac: bool = False
+    """Whether a link that has a MAC of its own probes from that, before it takes the parameter ``mac``."""
+    drawn: tuple[str, ...] = ()
+    """``AssignedAddresses.drawn``."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Safeguards:
     """What the link of a Network does without a parameter. The kit applies them, and a link that cannot goes without.
 
@@ -334,6 +348,8 @@ class Safeguards:
     """Whether to raise ``AddressConflict`` instead of using an address that another machine has."""
     no_advertised_default: bool = False
     """Whether the link ignores the default route in IPv6 router advertisements."""
+    attempt: ProbeAttempt | None = None
+    """Set in ``attach_device`` if the link is to probe."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

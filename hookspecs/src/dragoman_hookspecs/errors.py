@@ -74,6 +74,10 @@ class AddressConflict(DeviceError):
         self.holders = holders
 
 
+class ProbeUnfinished(DeviceError):
+    """Nobody has answered a probe, but further ones must follow. See ``ProbeAttempt.is_last``."""
+
+
 class LinkMissing(DeviceError):
     """The link to attach is not on the host. The agent has the manager recover it, then retries."""
 

@@ -26,7 +26,16 @@ from dataclasses import dataclass, field
 from dragoman_hookspecs._container_edits import ContainerEdits
 from dragoman_hookspecs._markers import hook_of
 from dragoman_hookspecs._problems import Problem
-from dragoman_hookspecs.allocations import Allocation, Attached, JsonObject, Metadata, Netns, Prepared, Record
+from dragoman_hookspecs.allocations import (
+    Allocation,
+    Attached,
+    JsonObject,
+    Metadata,
+    Netns,
+    Prepared,
+    Record,
+    Safeguards,
+)
 from dragoman_hookspecs.descriptors import DeviceManager
 from dragoman_hookspecs.devices import AttributeValue, Capacity, Device, Inventory
 from dragoman_hookspecs.errors import InvalidConfig
@@ -226,6 +235,8 @@ class SetupDevice:
     """The device, with its claim and parameters."""
     plan: JsonObject
     """The result of ``plan_device``; empty without that hook."""
+    safeguards: Safeguards = field(default_factory=Safeguards)
+    """What ``Record.safeguards`` will be if the device has a link."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

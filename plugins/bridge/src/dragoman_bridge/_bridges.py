@@ -12,8 +12,8 @@ bridges. A *tag* marks a link as ours, and says what it was created for.
 import enum
 import functools
 import threading
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import NamedTuple
 
@@ -49,7 +49,14 @@ class Connection:
     promiscuous: bool = False
     gateways: tuple[str, ...] = ()
     """The addresses that the node gets in the pod's network."""
+    taken_gateways: Mapping[str, str] = field(default_factory=dict)
+    """Those of ``gateways`` that are left off, each with the MAC that has answered for it."""
     stage: Stage = Stage.ON_HOST
+
+    @property
+    def own_gateways(self) -> list[str]:
+        """The gateway addresses that the node is to have."""
+        return [address for address in self.gateways if address not in self.taken_gateways]
 
     @property
     def gateway_link(self) -> str:
@@ -196,12 +203,12 @@ class Bridges:
     def observe_cni0(self, connections: Iterable[Connection]) -> None:
         """Learn whether the cluster network uses ``cni0``, from the connections with a gateway on it."""
         for wanted in connections:
-            if wanted.bridge != _cluster_bridge.NAME or not wanted.gateways or wanted.stage is Stage.ON_HOST:
+            if wanted.bridge != _cluster_bridge.NAME or not wanted.own_gateways or wanted.stage is Stage.ON_HOST:
                 continue
             with self._lock, step(f"read the addresses of bridge {wanted.bridge}"), Netlink() as netlink:
                 if bridge := netlink.link(wanted.bridge):
                     # Gateways are first added at an attach, so those on the bridge show that it was not flushed since.
-                    is_intact = not _gateways.missing(netlink, bridge, wanted.gateways)
+                    is_intact = not _gateways.missing(netlink, bridge, wanted.own_gateways)
                     self._cni0.observe(netlink, bridge, has_network_run=is_intact or wanted.stage is Stage.ATTACHING)
 
     def release(self, wanted: Connection) -> None:
@@ -263,7 +270,7 @@ class Bridges:
         """Yield a difference for each gateway address that is due and missing."""
         if wanted.bridge == _cluster_bridge.NAME and wanted.stage is Stage.ON_HOST:
             return
-        for address in _gateways.missing(netlink, gateway, wanted.gateways):
+        for address in _gateways.missing(netlink, gateway, wanted.own_gateways):
             is_held_back = address not in self._addable_gateways(netlink, wanted, bridge)
             why = ", which must not be added before the cluster network's own address" if is_held_back else ""
             yield f"link {wanted.gateway_link} lacks the gateway address {address}{why}"
@@ -271,8 +278,8 @@ class Bridges:
     def _addable_gateways(self, netlink: Netlink, wanted: Connection, bridge: LinkInfo) -> Sequence[str]:
         """Return the gateway addresses that cannot get ahead of the cluster network's own address."""
         if wanted.bridge != _cluster_bridge.NAME or wanted.stage is Stage.ATTACHING:
-            return wanted.gateways
-        return () if wanted.stage is Stage.ON_HOST else self._cni0.restorable(netlink, bridge, wanted.gateways)
+            return wanted.own_gateways
+        return () if wanted.stage is Stage.ON_HOST else self._cni0.restorable(netlink, bridge, wanted.own_gateways)
 
     def _needed_exemptions(self, bridge: LinkInfo, gateway: LinkInfo | None) -> Iterator[Exemption]:
         """Yield a bridge's exemptions from the node's NAT. ``gateway`` is the bridge, or the node's link in a VLAN."""

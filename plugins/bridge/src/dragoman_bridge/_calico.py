@@ -36,8 +36,8 @@ class CalicoCheck:
         """Report or clear the problem, given the connections of all claims."""
         wanted: dict[str, set[str]] = {}
         for connection in connections:
-            if connection.gateways:
-                wanted.setdefault(connection.gateway_link, set()).update(connection.gateways)
+            if connection.own_gateways:
+                wanted.setdefault(connection.gateway_link, set()).update(connection.own_gateways)
 
         with self._lock:
             self._watch_node(needed=bool(wanted))

@@ -15,7 +15,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from ipaddress import ip_interface
 
-from dragoman_bridge import _kernel, _ports, _uplinks
+from dragoman_bridge import _kernel, _ports, _taken_gateways, _uplinks
 from dragoman_bridge._br_netfilter import filtered_versions
 from dragoman_bridge._bridges import Bridges, Connection, Reading, Stage
 from dragoman_bridge._calico import CalicoCheck
@@ -84,6 +84,7 @@ class Bridge(NetdevManager[BridgeSettings]):
         )
         self._firewall = NodeFirewall(context.host.proc, self._exemptions)
         self._calico = CalicoCheck(context)
+        self._gateway_probe = _taken_gateways.GatewayProbe(context.logger)
         self._in_use: dict[str, Connection] = {}
         """The connection of each allocation, by its tag."""
         # What `_kernel_problem` has found to work: creating bridges, and filtering VLANs on them.
@@ -166,7 +167,7 @@ class Bridge(NetdevManager[BridgeSettings]):
         # The MTU of a bridge that Dragoman created is no default, because some other claim chose it.
         default_mtu = bridge.mtu if bridge and not self._bridges.is_ours(bridge) else _DEFAULT_MTU
         mtu = allocation.parameters.mtu or default_mtu
-        _ports.add_pair(netlink, name, wanted.port.tag, mac=_mac(allocation, wanted.port.tag), mtu=mtu)
+        _ports.add_pair(netlink, name, wanted.port.tag, mac=_ports.stable_mac(wanted.port.tag), mtu=mtu)
 
     @hookimpl
     def stop(self) -> None:
@@ -214,9 +215,14 @@ class Bridge(NetdevManager[BridgeSettings]):
         """Create the veth pair and connect its port."""
         prepared = super().setup_device(request)
         wanted = self._connection(Record(allocation=request.allocation, plan=request.plan))
+        if request.safeguards.probe and wanted.gateways:
+            # The probe needs the link that is to get the addresses.
+            self._bridges.connect(replace(wanted, taken_gateways=dict.fromkeys(wanted.gateways, "")))
+            taken = self._gateway_probe.taken(wanted, list(self._in_use.copy().values()))
+            wanted = replace(wanted, taken_gateways=taken)
         self._in_use[wanted.port.tag] = wanted
         self._bridges.connect(wanted)
-        return prepared
+        return _with_taken_gateways(prepared, wanted)
 
     @hookimpl
     def attach_device(self, request: AttachDevice) -> Attached:
@@ -225,6 +231,19 @@ class Bridge(NetdevManager[BridgeSettings]):
         if any(self._drift([wanted])):
             self._bridges.connect(wanted)
         self._bridges.observe_cni0([wanted])
+
+        attempt = request.record.safeguards.attempt
+        if not (wanted.port.only_macs and attempt and attempt.hides_mac):
+            return self._move_in(request, wanted)
+        # The link probes from the MAC that it was created with, which the spoof check must pass meanwhile.
+        probing = replace(wanted.port, only_macs=(*wanted.port.only_macs, _ports.stable_mac(wanted.port.tag)))
+        self._bridges.connect(replace(wanted, port=probing))
+        try:
+            return self._move_in(request, wanted)
+        finally:
+            self._bridges.connect(wanted)
+
+    def _move_in(self, request: AttachDevice, wanted: Connection) -> Attached:
         if not own(request.record.allocation.parameters).leave_down:
             return super().attach_device(request)
 
@@ -253,6 +272,8 @@ class Bridge(NetdevManager[BridgeSettings]):
         self._bridges.observe_cni0(connections)
 
         for index, (record, drift) in enumerate(zip(request.records, self._drift(connections), strict=True)):
+            if prepared := outcomes[index].prepared:
+                outcomes[index] = replace(outcomes[index], prepared=_with_taken_gateways(prepared, connections[index]))
             if drift and outcomes[index].outcome is not Recovery.LOST:
                 try:
                     self._bridges.connect(connections[index])
@@ -272,11 +293,14 @@ class Bridge(NetdevManager[BridgeSettings]):
         """Also compare each port, its bridge and its gateway with the parameters, and check the firewall and Calico."""
         self._calico.update(self._in_use.copy().values())
         results = super().verify_devices(request)
-        drifts = self._drift([self._connection(record) for record in request.records])
+        connections = [self._connection(record) for record in request.records]
+        drifts = self._drift(connections)
+        with step("read the gateway addresses"), Netlink() as netlink:
+            of_gateways = [tuple(_taken_gateways.problems(netlink, wanted)) for wanted in connections]
         of_firewall = self._firewall.problems([self._pod_link(record) for record in request.records])
         return [
-            replace(result, drift=(*result.drift, *drift), problems=(*result.problems, *problems))
-            for result, drift, problems in zip(results, drifts, of_firewall, strict=True)
+            replace(result, drift=(*result.drift, *drift), problems=(*result.problems, *firewall, *gateways))
+            for result, drift, firewall, gateways in zip(results, drifts, of_firewall, of_gateways, strict=True)
         ]
 
     def _pod_link(self, record: Record) -> PodLink:
@@ -298,6 +322,7 @@ class Bridge(NetdevManager[BridgeSettings]):
             create=bool(device.private.get("create")),
             promiscuous=ours.promiscuous_bridge,
             gateways=ours.gateway_addresses,
+            taken_gateways=record.prepared.state.get(_taken_gateways.STATE_KEY, {}) if record.prepared else {},
             stage=Stage.IN_POD if record.attached else Stage.ON_HOST,
             port=_ports.PortSpec(
                 tag=tag,
@@ -307,7 +332,7 @@ class Bridge(NetdevManager[BridgeSettings]):
                 only_tagged=bool(record.plan.get(_ONLY_TAGGED)),
                 hairpin=ours.hairpin,
                 isolated=ours.port_isolation,
-                only_mac=_mac(allocation, tag) if ours.spoof_check else "",
+                only_macs=(allocation.parameters.mac or _ports.stable_mac(tag),) if ours.spoof_check else (),
             ),
         )
 
@@ -344,8 +369,10 @@ def _with_uplink_mtu(device: Device, entry: BridgeEntry, bridge: LinkInfo, links
     return replace(device, attributes={**device.attributes, "parentMtu": mtu}) if mtu else device
 
 
-def _mac(allocation: Allocation, tag: str) -> str:
-    return allocation.parameters.mac or _ports.stable_mac(tag)
+def _with_taken_gateways(prepared: Prepared, wanted: Connection) -> Prepared:
+    if not wanted.taken_gateways:
+        return prepared
+    return replace(prepared, state=prepared.state | {_taken_gateways.STATE_KEY: dict(wanted.taken_gateways)})
 
 
 @contextlib.contextmanager

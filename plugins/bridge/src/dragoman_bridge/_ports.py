@@ -34,8 +34,8 @@ class PortSpec:
     """Whether a port with a ``trunk`` and no ``vlan`` leaves the default VLAN, and so drops untagged frames."""
     hairpin: bool = False
     isolated: bool = False
-    only_mac: str = ""
-    """The one source MAC that the port accepts, or "" for any."""
+    only_macs: tuple[str, ...] = ()
+    """The source MACs that the port accepts. Without any, it accepts all."""
 
     @property
     def name(self) -> str:
@@ -105,7 +105,7 @@ def differences(
             yield f"{key} is {'on' if present else 'off'} for port {spec.name}"
     if spec.has_vlans and port.vlans != spec.vlans(default_vlan):
         yield f"port {spec.name} has other VLANs than the parameters name"
-    if spec.only_mac and not _spoof_check.is_installed(netlink, port.index, spec.only_mac):
+    if spec.only_macs and not _spoof_check.is_installed(netlink, port.index, spec.only_macs):
         yield f"port {spec.name} has no spoof check"
 
 
@@ -129,7 +129,7 @@ def connect(
         wanted = spec.vlans(_kernel.filtering(netlink, bridge.index).default_vlan)
         if port := _kernel.ports(netlink).get(spec.name):
             _kernel.set_vlans(netlink, port, wanted)
-    if spec.only_mac:
-        _spoof_check.install(netlink, link.index, spec.only_mac)
+    if spec.only_macs:
+        _spoof_check.install(netlink, link.index, spec.only_macs)
 
     netlink.set_link(link.index, up=True)

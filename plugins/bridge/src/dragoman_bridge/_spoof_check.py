@@ -7,6 +7,7 @@ nftables would need cleaning up, and a firewall's reload would flush it. The fun
 import contextlib
 import socket
 import struct
+from collections.abc import Sequence
 
 from dragoman_kit.netlink import NLM_F_CREATE, NLM_F_EXCL, NLM_F_REPLACE, Netlink, nlattr, wire
 
@@ -21,13 +22,13 @@ _INSTRUCTION = struct.Struct("=HBBI")
 _SOURCE_MAC = 6  # the offset of the source MAC in an Ethernet frame
 
 
-def install(netlink: Netlink, index: int, mac: str) -> None:
+def install(netlink: Netlink, index: int, macs: Sequence[str]) -> None:
     """Add or replace the filter of a port."""
     with contextlib.suppress(FileExistsError):  # A monitoring tool may have added clsact, which serves as well.
         qdisc = {"index": index, "parent": _INGRESS, "handle": _INGRESS_HANDLE, "kind": "ingress"}
         netlink.request(wire.TRAFFIC_CONTROL, _RTM_NEWQDISC, qdisc, NLM_F_CREATE | NLM_F_EXCL)
 
-    program = _program(mac)
+    program = _program(macs)
     options = (
         nlattr.pack(_OPS_LEN, struct.pack("=H", len(program) // _INSTRUCTION.size))
         + nlattr.pack(_OPS, program)
@@ -39,22 +40,24 @@ def install(netlink: Netlink, index: int, mac: str) -> None:
     netlink.request(wire.TRAFFIC_CONTROL, _RTM_NEWTFILTER, entry, NLM_F_CREATE | NLM_F_REPLACE)
 
 
-def is_installed(netlink: Netlink, index: int, mac: str) -> bool:
-    """Return whether a port has the filter for this MAC."""
+def is_installed(netlink: Netlink, index: int, macs: Sequence[str]) -> bool:
+    """Return whether a port has the filter for these MACs."""
     filters = netlink.dump(wire.TRAFFIC_CONTROL, _RTM_GETTFILTER, {"index": index, "parent": _INGRESS_FILTERS})
-    return any(_program(mac) in message for message in filters)
+    return any(_program(macs) in message for message in filters)
 
 
-def _program(mac: str) -> bytes:
-    """Return the program: compare the frame's source MAC in two parts, and drop the frame if either differs."""
-    high, low = struct.unpack("!IH", bytes.fromhex(mac.replace(":", "")))
+def _program(macs: Sequence[str]) -> bytes:
+    """Return the program: compare the frame's source MAC with each in two parts, and drop it if none is equal."""
     # Each instruction is: operation, instructions to skip if true, instructions to skip if false, operand.
-    instructions = (
-        (_LOAD_WORD, 0, 0, _SOURCE_MAC),
-        (_JUMP_IF_EQUAL, 0, 3, high),
-        (_LOAD_HALF, 0, 0, _SOURCE_MAC + 4),
-        (_JUMP_IF_EQUAL, 0, 1, low),
-        (_RETURN, 0, 0, _CONTINUE),
-        (_RETURN, 0, 0, _DROP),
-    )
+    instructions = []
+    for mac in macs:
+        high, low = struct.unpack("!IH", bytes.fromhex(mac.replace(":", "")))
+        instructions += [
+            (_LOAD_WORD, 0, 0, _SOURCE_MAC),
+            (_JUMP_IF_EQUAL, 0, 3, high),
+            (_LOAD_HALF, 0, 0, _SOURCE_MAC + 4),
+            (_JUMP_IF_EQUAL, 0, 1, low),
+            (_RETURN, 0, 0, _CONTINUE),
+        ]
+    instructions.append((_RETURN, 0, 0, _DROP))
     return b"".join(_INSTRUCTION.pack(*instruction) for instruction in instructions)

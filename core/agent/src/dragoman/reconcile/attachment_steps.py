@@ -38,15 +38,23 @@ from dragoman_hookspecs import (
     Link,
     Netns,
     Prepared,
+    ProbeAttempt,
     Record,
 )
 
 
-async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *, check_names: bool) -> None:
+async def attach(
+    context: EngineContext, row: AllocationRow, sandbox: Sandbox, probe: ProbeAttempt, *, check_names: bool
+) -> None:
     """Attach a device to a sandbox. Its guard stays closed, so containers still wait.
 
-    ``check_names`` first checks the interface names of the whole claim. A failure may leave an ATTACHING row.
+    ``check_names`` first checks the interface names of the whole claim. A failure may leave an ATTACHING row. After
+    ``AttachPending``, the next call continues with that row.
     """
+    if pending := context.ledger.attachment(row.key):
+        await _finish_attach(context, row, pending, probe)
+        return
+
     _check_runtime(context, row, sandbox)
     netns = _netns(context, sandbox)
 
@@ -72,7 +80,7 @@ async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *
     await pod_forwarding.turn_off_ipv6(context, row, attachment)
     await standby.mute(context, row, attachment)  # The target of a guest's migration must not send yet.
     await link_steps.run(context, "before_attach", row, attachment)
-    await finish_attach(context, row, attachment)
+    await _finish_attach(context, row, attachment, probe)
 
 
 def _check_runtime(context: EngineContext, row: AllocationRow, sandbox: Sandbox) -> None:
@@ -84,14 +92,17 @@ def _check_runtime(context: EngineContext, row: AllocationRow, sandbox: Sandbox)
         raise DeviceError(f"{sandbox} {runtimes.refusal(sandbox.runtime_handler)}")
 
 
-async def finish_attach(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:
+async def _finish_attach(
+    context: EngineContext, row: AllocationRow, attachment: AttachmentRow, probe: ProbeAttempt
+) -> None:
     """Call the attach hooks that have not succeeded yet. May be repeated after ``AttachPending``."""
     record, netns, sandbox = context.record(row, attachment), attachment.netns, attachment.sandbox
     context.links.held_namespaces.hold(row.key, netns)
 
     attached = attachment.attached  # the manager's result, if an earlier call got that far
     if attached is None:
-        request = context.with_siblings(row, record if _may_probe(context, row, sandbox) else _without_probe(record))
+        probing = _with_probe(record, probe) if _may_probe(context, row, sandbox) else _without_probe(record)
+        request = context.with_siblings(row, probing)
         attached = await context.hooks.attach_device(row.manager, request, netns, attachment.pod_name)
     if attachment.inherits_forwarding is None:
         was_on = await pod_forwarding.turn_off_ipv4(context, row, attachment, attached.interface)
@@ -116,6 +127,12 @@ def _may_probe(context: EngineContext, row: AllocationRow, sandbox: Sandbox) -> 
     if row.safeguards is None:
         return True
     return not ((row.addresses and row.addresses.shared) or returning.has_had(context, row, sandbox.id))
+
+
+def _with_probe(record: Record, attempt: ProbeAttempt) -> Record:
+    if not record.safeguards.probe:
+        return record
+    return replace(record, safeguards=replace(record.safeguards, attempt=attempt))
 
 
 def _without_probe(record: Record) -> Record:

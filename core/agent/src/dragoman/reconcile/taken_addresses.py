@@ -1,12 +1,17 @@
-"""Gives a Network's pod another address if a machine on the wire has the one that it was assigned.
+"""Attaches a Network's link, and decides what follows if a machine on the wire has one of its addresses.
 
 The manager's probe finds that out during the attach. The link plugins have worked with the taken address by then. So
-the link is detached, its provider assigns again, and the attach starts over. All of that is one step, because the
+the link is detached, its provider assigns again, and the attach starts over. The first tries are one step, because the
 runtime refuses the pod's containers if it gets its answer earlier.
 
-A pod that keeps its address, as it does with a stable one, waits: its attach fails, and is retried like any other.
+A pod that keeps its address, as it does with a fixed one, waits: its attach fails, and is retried like any other. Its
+row remembers the conflict, because a pod that probes again and again would take the address at the first miss. The
+address counts as free only after ``SILENT_PROBES`` long probes in a row, for which the link needs carrier.
 """
 
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, replace
+from ipaddress import ip_interface
 from typing import Final
 
 from loguru import logger
@@ -16,79 +21,181 @@ from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.claims.status import Event
 from dragoman.reconcile import allocation_steps, attachment_steps
 from dragoman.reconcile.context import EngineContext
-from dragoman_hookspecs import AddressConflict, ContainerEdits, DeviceError, DragomanError
+from dragoman_hookspecs import (
+    AddressConflict,
+    AttachPending,
+    ContainerEdits,
+    DeviceError,
+    DragomanError,
+    LinkMissing,
+    ProbeAttempt,
+    ProbeUnfinished,
+)
 
 MAX_REPLACEMENTS: Final = 3
 PAUSE_SECONDS: Final = 300.0
 """How long a device that has had ``MAX_REPLACEMENTS`` tries only one address at each retry."""
+SILENT_PROBES: Final = 3
+PROBE_INTERVAL: Final = 5.0
+"""The least seconds between two probes for an address in conflict, so that one short outage cannot hide its machine."""
+
+_NO_OTHER = "and the pod gets no other"
+
+
+@dataclass(slots=True)
+class _Progress:
+    """The probes of one device in this run of the agent."""
+
+    replaced_at: list[float] = field(default_factory=list)
+    next_probe_at: float = 0.0
+    silent_probes: int = 0
+    problem: str = ""
+    """Why the pod waits, as of the last probe."""
 
 
 class TakenAddresses:
-    """Attaches the devices of one claim, and counts how often each has had its addresses replaced."""
+    """Attaches the devices of one claim."""
 
     def __init__(self, context: EngineContext) -> None:
         self._context = context
-        self._replaced_at: dict[AllocationKey, list[float]] = {}
+        self._progress: dict[AllocationKey, _Progress] = {}
 
     async def attach(self, row: AllocationRow, sandbox: Sandbox, edits: ContainerEdits, *, check_names: bool) -> None:
-        """Like ``attachment_steps.attach``. ``edits`` are the ``writer_edits`` of a detach."""
+        """Attach a device, or continue an attach that is pending. ``edits`` are the ``writer_edits`` of a detach."""
         context, ledger = self._context, self._context.ledger
+        progress = self._progress.setdefault(row.key, _Progress())
+        if row.conflicts and not ledger.attachment(row.key):
+            row = await self._follow_source(row)
+
         while True:
             try:
-                await attachment_steps.attach(context, row, sandbox, check_names=check_names)
+                if row.conflicts:
+                    await self._attach_after_conflict(row, sandbox, progress, check_names=check_names)
+                else:
+                    await attachment_steps.attach(context, row, sandbox, _attempt(row), check_names=check_names)
             except AddressConflict as conflict:
                 if not (row.safeguards and row.safeguards.probe):
                     raise
+                # Stored first, so that no kill or failure below makes the agent forget it.
+                row = replace(ledger.allocation(row.key) or row, conflicts={**row.conflicts, **conflict.holders})
+                ledger.put_allocations([row])
+                progress.silent_probes = 0
                 if attachment := ledger.attachment(row.key):
                     await attachment_steps.detach(context, row, attachment, edits)
-                row = await self._replace(ledger.allocation(row.key) or row, sandbox, conflict)
+                row = await self._replace(ledger.allocation(row.key) or row, sandbox, conflict, progress)
             else:
                 return
 
-    async def _replace(self, row: AllocationRow, sandbox: Sandbox, conflict: AddressConflict) -> AllocationRow:
-        """Store and return the row with other addresses. Raises ``DeviceError`` with the reason if it keeps its own."""
+    async def _attach_after_conflict(
+        self, row: AllocationRow, sandbox: Sandbox, progress: _Progress, *, check_names: bool
+    ) -> None:
+        """Make the next long probe if it is due. The last one attaches the device."""
+        context, ledger = self._context, self._context.ledger
+        address, mac = next(iter(row.conflicts.items()))
+        was_used = f"address {address} is already used by {mac}, or was at an earlier probe"
+
+        running = context.sandboxes.running.get(sandbox.id)
+        runtime_waits = running is not None and running.runtime_waits  # It starts no other pod meanwhile.
+        if runtime_waits or context.clock.monotonic() < progress.next_probe_at:
+            raise DeviceError(progress.problem or f"{was_used}; the pod waits until that address is free")
+
+        attempt = replace(_attempt(row), is_long=True, is_last=progress.silent_probes + 1 >= SILENT_PROBES)
+        try:
+            await attachment_steps.attach(context, row, sandbox, attempt, check_names=check_names)
+        except ProbeUnfinished as error:
+            progress.silent_probes += 1
+            problem = f"{was_used}; the pod starts once {SILENT_PROBES} probes in a row get no answer"
+            raise self._wait(progress, problem) from error
+        except AddressConflict, AttachPending, LinkMissing:
+            raise
+        except DeviceError as error:
+            progress.silent_probes = 0
+            raise self._wait(progress, f"{was_used}, and the pod waits until it can probe again: {error}") from error
+        ledger.put_allocations([replace(ledger.allocation(row.key) or row, conflicts={})])
+
+    def _wait(self, progress: _Progress, problem: str) -> DeviceError:
+        """Put off the next probe, and return the error of the attaches until then."""
+        progress.problem = problem
+        progress.next_probe_at = self._context.clock.monotonic() + PROBE_INTERVAL
+        return DeviceError(problem)
+
+    async def _follow_source(self, row: AllocationRow) -> AllocationRow:
+        """Return the row with the addresses that its provider assigns now, as after a fixed one was corrected."""
+        if not self._context.hooks.addresses.replaces_taken(self._context.record(row)):
+            return row
+        try:
+            return await self._assign(row, taken={})
+        except DragomanError as error:
+            if row.addresses and _ips(row.addresses.drawn).intersection(row.conflicts):
+                address, mac = next(iter(row.conflicts.items()))
+                raise DeviceError(f"address {address} is already used by {mac}, {_NO_OTHER}: {error}") from error
+            return row  # The pod need not wait for the API server, or for an edit that it cannot follow.
+
+    async def _replace(
+        self, row: AllocationRow, sandbox: Sandbox, conflict: AddressConflict, progress: _Progress
+    ) -> AllocationRow:
+        """Store and return the row with other addresses. Raises ``DeviceError`` if the pod has to wait."""
         context, taken = self._context, conflict.holders
-        is_assigned = taken.keys() <= _assigned(row) and taken.keys().isdisjoint(_requested(row))
-        if not is_assigned:
-            raise DeviceError(f"{conflict}; the pod waits until that address is free; or ask for another")
-        exclude = f"exclude the addresses of other machines from {_source(row)}"
-        other = f"to get another, exclude it from {_source(row)} or change its fixed address, and recreate the pod"
-        waits = DeviceError(f"{conflict}; the pod waits until that address is free; {other}")
+        waits = f"{conflict}; the pod waits until that address is free"
+        if not (taken.keys() <= _assigned(row) and taken.keys().isdisjoint(_requested(row))):
+            raise self._wait(progress, f"{waits}; or ask for another")
+
+        waits += f"; to get another, change its fixed address, or exclude it from {_source(row)} and recreate the pod"
         if not context.hooks.addresses.replaces_taken(context.record(row)):
-            raise waits
+            raise self._wait(progress, waits)
+        try:
+            replaced = await self._assign(row, taken)
+        except DragomanError as error:
+            raise self._wait(progress, f"{conflict}, {_NO_OTHER}: {error}") from error
+        if replaced.conflicts:
+            raise self._wait(progress, waits)
 
         now = context.clock.monotonic()
-        recent = [time for time in self._replaced_at.get(row.key, ()) if now - time < PAUSE_SECONDS]
-        try:
-            # The class as it was allocated decides whether the pool still goes with this link.
-            claim = await context.claims.read(row.claim)
-            replaced = await allocation_steps.assign_addresses(context, claim, row, taken)
-        except DragomanError as error:
-            raise DeviceError(f"{conflict}, and the pod gets no other: {error}") from error
-        if replaced.addresses == row.addresses:
-            raise waits
-
-        # The provider has released the former addresses, so nothing may come between its answer and this.
-        context.ledger.put_allocations([replaced])
-        self._replaced_at[row.key] = [*recent, now]
-        await context.ledger.flush()
-        if len(recent) >= MAX_REPLACEMENTS:
-            raise DeviceError(
-                f"{conflict}, and {MAX_REPLACEMENTS} others were taken too; {exclude}, and recreate the pod"
-            )
+        progress.replaced_at = [*(time for time in progress.replaced_at if now - time < PAUSE_SECONDS), now]
+        exclude = f"exclude the addresses of other machines from {_source(row)}"
+        if len(progress.replaced_at) > MAX_REPLACEMENTS:
+            others = f"{MAX_REPLACEMENTS} or more others were taken too"
+            raise DeviceError(f"{conflict}, and {others}; the pod tries another every few seconds; {exclude}")
 
         message = f"{conflict}; trying {' and '.join(sorted(_assigned(replaced)))} instead; {exclude}"
         logger.bind(claim=row.claim.label, device=row.key.device, pod=sandbox.label).warning("{}", message)
         context.events.enqueue(Event.on_pod(sandbox, "AddressReplaced", message))
         return replaced
 
+    async def _assign(self, row: AllocationRow, taken: Mapping[str, str]) -> AllocationRow:
+        """Have the provider assign again, and store the row without the conflicts of the addresses that it has lost."""
+        context = self._context
+        # The class as it was allocated decides whether the pool still goes with this link.
+        claim = await context.claims.read(row.claim)
+        assigned = await allocation_steps.assign_addresses(context, claim, row, taken)
+        if assigned.addresses == row.addresses:
+            return row
+
+        lost = _assigned(row) - _assigned(assigned)
+        conflicts = {address: mac for address, mac in row.conflicts.items() if address not in lost}
+        assigned = replace(assigned, conflicts=conflicts)
+        # The provider has released the former addresses, so nothing may come between its answer and this.
+        context.ledger.put_allocations([assigned])
+        await context.ledger.flush()
+        return assigned
+
+
+def _attempt(row: AllocationRow) -> ProbeAttempt:
+    if row.addresses is None:
+        return ProbeAttempt()
+    return ProbeAttempt(hides_mac=row.addresses.is_mac_unproven, drawn=row.addresses.drawn)
+
+
+def _ips(addresses: Iterable[str]) -> set[str]:
+    return {str(ip_interface(address).ip) for address in addresses}
+
 
 def _assigned(row: AllocationRow) -> set[str]:
-    return {address.partition("/")[0] for address in row.addresses.addresses} if row.addresses else set()
+    return _ips(row.addresses.addresses) if row.addresses else set()
 
 
-def _requested(row: AllocationRow) -> list[str]:
-    return list(row.parameters.get("requestedAddresses", ()))
+def _requested(row: AllocationRow) -> set[str]:
+    return _ips(row.parameters.get("requestedAddresses", ()))
 
 
 def _source(row: AllocationRow) -> str:

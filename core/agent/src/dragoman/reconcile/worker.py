@@ -189,7 +189,7 @@ class Worker:
 
         match action, attachment:
             case Action.ATTACH, _:
-                await self._attach(row, attachment, outcome)
+                await self._attach(row, outcome)
             case Action.DETACH, AttachmentRow():
                 # If the device is one of several ports of a bond that works without it, containers may still start.
                 if not context.redundant_link(row):
@@ -240,8 +240,8 @@ class Worker:
         if running is not None and not running.runtime_waits:
             context.agent.listener.attached_late([key.device])
 
-    async def _attach(self, row: AllocationRow, pending: AttachmentRow | None, outcome: Outcome) -> None:
-        """Attach a device, or continue its ``pending`` attachment."""
+    async def _attach(self, row: AllocationRow, outcome: Outcome) -> None:
+        """Attach a device, or continue its pending attachment."""
         observer = self.observer
         assert observer.sandbox is not None
         # Record this before the step, so that a link event during the step can still invalidate the record.
@@ -251,11 +251,8 @@ class Worker:
         names_checked = any(step.action is Action.ATTACH for step in outcome.done)
 
         try:
-            if pending is None:
-                edits = observer.writer_edits(row.key)
-                await self._taken_addresses.attach(row, observer.sandbox, edits, check_names=not names_checked)
-            else:
-                await attachment_steps.finish_attach(self._context, row, pending)
+            edits = observer.writer_edits(row.key)
+            await self._taken_addresses.attach(row, observer.sandbox, edits, check_names=not names_checked)
         except AttachPending:
             observer.record_pending(row.key, pending=True)
             raise

@@ -5,11 +5,13 @@
 ``find_attached`` finds it among the links of its pod, also when a virtual machine has taken it.
 ``LinkWatcher`` follows the state of links in pods.
 ``delete_inside`` deletes a link that was created in the pod.
+``conflicts_on_host`` probes for addresses that a link of the node is about to get.
 The module ``source_routing`` keeps a link's routing table in line with addresses that change later.
 """
 
 from dragoman_kit.netlink._link_snapshot import LinkSnapshot
 from dragoman_kit.pod._attached import FoundLink, find_attached
+from dragoman_kit.pod._conflicts import conflicts_on_host
 from dragoman_kit.pod._created import delete_inside
 from dragoman_kit.pod._dhcp.leases import Leases
 from dragoman_kit.pod._link_watcher import LinkChanges, LinkWatcher
@@ -29,6 +31,7 @@ __all__ = [
     "LinkWatcher",
     "address_holders",
     "announce",
+    "conflicts_on_host",
     "delete_inside",
     "find_attached",
     "find_inside",

@@ -1,27 +1,18 @@
 """The probe of ``Safeguards.probe``, which has to work on any wire because nobody has asked for it.
 
-It differs from that of the parameter ``detectConflicts`` in that not every answer is a conflict:
-
-- An answer with the link's own MAC comes from a switch that remembers a replica from before it moved here.
-- A router with proxy ARP, as in clouds, answers for every address. So if a MAC answers, the link also asks for a few
-  other addresses of the subnet. For example, with 192.0.2.5/24::
-
-      answers for .5    answers for .17, .90, .131, .166, .204, .250    result
-      A                 none, or other MACs                             conflict with A
-      A                 A                                               free
-      A and B           A                                               conflict with B
+It differs from that of the parameter ``detectConflicts`` in that not every answer is a conflict; see ``_holders``.
 """
 
 import errno
 import ipaddress
 import logging
-import random
 from collections.abc import Sequence
 
 from dragoman_hookspecs import AddressConflict, Netns
 from dragoman_kit import netns
 from dragoman_kit.netlink import LinkInfo, Netlink, nlattr, wire
-from dragoman_kit.pod import _neighbours
+from dragoman_kit.pod import _neighbours, _probe_history
+from dragoman_kit.pod._holders import Holder, HolderSearch, Interface
 
 _log = logging.getLogger(__name__)
 
@@ -30,8 +21,6 @@ _ROUND_SECONDS = 0.025
 meanwhile."""
 _VIRTUAL_CARRIER_SECONDS = 0.3
 """How long to wait for the carrier of a link that is not hardware, and so has no speed to negotiate."""
-_SAMPLES = 6
-"""How many other addresses tell a proxy from a machine with several addresses. Switches may limit the rate of ARP."""
 _IFF_NOARP = 0x80
 _RTM_GETLINK, _IFLA_LINKINFO, _ATTRIBUTES_OFFSET = 18, 18, 32
 
@@ -57,12 +46,22 @@ def blocking_bridge(host: Netlink, link: LinkInfo) -> int | None:
     return bridge.index if info.get(("data", "br_stp_state")) and not info.get(("data", "br_vlan_filtering")) else None
 
 
-def probe(target: Netns, link: LinkInfo, addresses: Sequence[str], *, host_link: int | None, required: bool) -> None:
+def probe(
+    target: Netns,
+    link: LinkInfo,
+    addresses: Sequence[str],
+    *,
+    identity: str,
+    host_link: int | None,
+    required: bool,
+    likely_routers: Sequence[Interface] = (),
+) -> None:
     """Check that no other machine uses one of the addresses, which have prefix lengths. Raises ``AddressConflict``.
 
     The probes leave through ``link`` in ``target``, or through ``host_link`` in the calling thread's namespace.
-    ``required`` stands for ``detectConflicts: true``. The probe then waits longer for answers, and raises
-    ``DeviceError`` or ``OSError`` if the link cannot probe. Otherwise such a link goes without.
+    ``required`` makes it a long probe, which raises ``DeviceError`` or ``OSError`` if the link cannot probe.
+    Otherwise such a link goes without. Any probe raises ``DeviceError`` if the link with this ``identity`` has just
+    sent too many packets. ``likely_routers`` are as in ``HolderSearch``.
     """
     _refuse_node_addresses(link, addresses, host_link)
 
@@ -78,15 +77,69 @@ def probe(target: Netns, link: LinkInfo, addresses: Sequence[str], *, host_link:
         sender, seconds = with_carrier, _ROUND_SECONDS
 
     try:
-        holders = _holders(sender_netns, sender, addresses, seconds, own_mac=link.mac)
+        with _neighbours.resolver(sender_netns, sender, addresses) as resolver:
+            holders = HolderSearch(
+                resolver=resolver,
+                history=_probe_history.of(identity),
+                addresses=[ipaddress.ip_interface(address) for address in addresses],
+                round_seconds=seconds,
+                own_macs=(sender.mac, link.mac),
+                likely_routers=likely_routers,
+            ).run()
     except OSError as error:
         if required or error.errno != errno.EACCES:
             raise
         _log.warning("%s is not probed: %s", " and ".join(addresses), error.strerror)
         return
     if holders:
-        address, mac = next(iter(holders.items()))
-        raise AddressConflict(f"address {address} is already used by {mac} on the network of link {link.name}", holders)
+        message = _describe(*next(iter(holders.items())), link)
+        raise AddressConflict(message, {address: holder.mac for address, holder in holders.items()})
+
+
+def conflicts_on_host(link: LinkInfo, addresses: Sequence[str]) -> dict[str, str]:
+    """Return the MAC of whoever answers for each address that a link of the node is about to get.
+
+    The addresses have prefix lengths, and the result's have none. A router that answers for every address counts too.
+    The link needs carrier. It takes 0.3 s or more. Raises ``DeviceError`` or ``OSError``.
+    """
+    interfaces = [ipaddress.ip_interface(address) for address in addresses]
+    with _neighbours.resolver(netns.own(), link, addresses) as resolver:
+        holders = HolderSearch(
+            resolver=resolver,
+            history=_probe_history.ProbeHistory(),
+            addresses=interfaces,
+            round_seconds=_neighbours.ROUND_SECONDS,
+            own_macs=(link.mac,),
+            likely_routers=interfaces,
+        ).run()
+    return {address: holder.mac for address, holder in holders.items()}
+
+
+def unnamed_routers(drawn: Sequence[str], gateways: Sequence[str]) -> list[Interface]:
+    """Return the drawn addresses that are their subnet's first or last host address, in families without a gateway.
+
+    >>> [str(address) for address in unnamed_routers(["192.0.2.254/24", "192.0.2.9/24", "2001:db8::1/64"], [])]
+    ['192.0.2.254/24', '2001:db8::1/64']
+    """
+    named_versions = {ipaddress.ip_address(gateway).version for gateway in gateways}
+    routers = []
+    for address in map(ipaddress.ip_interface, drawn):
+        subnet = address.network
+        if address.version in named_versions or subnet.num_addresses < 4:
+            continue
+        last = subnet[-2] if address.version == 4 else subnet[-1]  # IPv6 has no broadcast address.
+        if address.ip in (subnet[1], last):
+            routers.append(address)
+    return routers
+
+
+def _describe(address: str, holder: Holder, link: LinkInfo) -> str:
+    if holder.is_proxy:
+        return (
+            f"address {address} may be that of the router {holder.mac}, which answers for every address on the network "
+            f"of link {link.name} and is not listed under gateways"
+        )
+    return f"address {address} is already used by {holder.mac} on the network of link {link.name}"
 
 
 def _refuse_node_addresses(link: LinkInfo, addresses: Sequence[str], host_link: int | None) -> None:
@@ -109,43 +162,3 @@ def _refuse_node_addresses(link: LinkInfo, addresses: Sequence[str], host_link: 
     if taken := [ip for ip in ips if ip in of_node]:
         message = f"address {taken[0]} is already used by this node, on its link {sender.name}"
         raise AddressConflict(message, dict.fromkeys(taken, sender.mac))
-
-
-def _holders(
-    target: Netns, link: LinkInfo, addresses: Sequence[str], seconds: float, *, own_mac: str | None
-) -> dict[str, str]:
-    """Return the MAC of another machine for each address that one uses."""
-    answers = _neighbours.ask(target, link, addresses, seconds=seconds)
-    holders = {}
-    for address in map(ipaddress.ip_interface, addresses):
-        ip = str(address.ip)
-        macs = [mac for answered, mac in answers if answered == ip and mac not in (link.mac, own_mac)]
-        if not macs:
-            continue
-        samples = _samples(address)
-        sampled = _neighbours.ask(target, link, samples, seconds=seconds, rounds=2)
-        if machines := [mac for mac in macs if not _is_proxy(mac, samples, sampled)]:
-            holders[ip] = machines[0]
-    return holders
-
-
-def _samples(address: ipaddress.IPv4Interface | ipaddress.IPv6Interface) -> list[str]:
-    """Return other addresses of the subnet, one from each of its equal parts, since a machine's tend to be adjacent."""
-    subnet = address.network
-    if subnet.num_addresses < 4:  # It has no other address that a machine could leave unanswered.
-        subnet = subnet.supernet(new_prefix=subnet.max_prefixlen - 3)
-
-    # Number the host addresses without the own one, and so without the subnet's first and last.
-    own = int(address.ip) - int(subnet.network_address)
-    count = subnet.num_addresses - 3
-    parts = min(_SAMPLES, count)
-    choose = random.SystemRandom().randrange
-    offsets = (1 + choose(count * part // parts, count * (part + 1) // parts) for part in range(parts))
-    return [str(subnet[offset + 1 if offset >= own else offset]) for offset in offsets]
-
-
-def _is_proxy(mac: str, samples: Sequence[str], answers: Sequence[tuple[str, str]]) -> bool:
-    """Return whether a MAC answers for every address. A few may have real machines, or be the cloud's reserved ones."""
-    unanswered = set(samples).difference(address for address, _ in answers)
-    of_mac = [address for address, answering in answers if answering == mac]
-    return len(unanswered) <= len(samples) // 3 and len(of_mac) > len(samples) / 2

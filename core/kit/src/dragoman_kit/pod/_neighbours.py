@@ -10,6 +10,7 @@ import struct
 import threading
 import time
 from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
 
 from dragoman_hookspecs import AddressConflict, DeviceError, Netns
 from dragoman_kit import netns
@@ -17,7 +18,7 @@ from dragoman_kit.netlink import LinkInfo, Netlink, gateway_of
 from dragoman_kit.pod._packets import ARP, BROADCAST, IPV6, PacketSocket, checksum, receive
 
 # RFC 5227 takes up to nine seconds. Hosts in a data centre answer within milliseconds, and a pod is waiting.
-_PROBES, ROUND_SECONDS = 3, 0.1
+ROUNDS, ROUND_SECONDS = 3, 0.1
 """How many rounds of requests are sent, and how long each waits for answers."""
 CARRIER_SECONDS, _POLL_SECONDS = 8.0, 0.1
 """How long to wait for a link's carrier, and how often to look."""
@@ -25,7 +26,7 @@ CARRIER_SECONDS, _POLL_SECONDS = 8.0, 0.1
 _ARP_REQUEST = struct.pack("!HHBBH", 1, 0x0800, 6, 4, 1)
 """The start of an ARP request: Ethernet, IPv4, addresses of 6 and 4 bytes, operation 1."""
 _MAX_ADDRESSES, _MAX_ANSWERS = 16, 64
-"""How many addresses ``address_holders`` asks for at a time, and how many answers are kept."""
+"""How many addresses ``address_holders`` asks for at a time, and how many answers of a round are kept."""
 # IPv6 neighbour discovery: the protocol and message types, the flags of an advertisement, and the options' headers.
 _ICMPV6, _SOLICITATION, _ADVERTISEMENT = 58, 135, 136
 _ROUTER, _OVERRIDE = 0x80, 0x20
@@ -33,6 +34,16 @@ _SOURCE_MAC_OPTION, _TARGET_MAC_OPTION = b"\x01\x01", b"\x02\x01"
 _ALL_NODES = ipaddress.ip_address("ff02::1").packed
 _SOLICITED_NODES = ipaddress.ip_address("ff02::1:ff00:0").packed[:13]
 """The prefix of the multicast group to which a solicitation goes. The last three bytes of the address follow."""
+
+
+type Ip = ipaddress.IPv4Address | ipaddress.IPv6Address
+
+
+class Answer(NamedTuple):
+    """A host's claim to have an address."""
+
+    address: str
+    mac: str
 
 
 def is_ethernet(link: LinkInfo) -> bool:
@@ -108,53 +119,80 @@ def ethernet_link(target: Netns, index: int) -> LinkInfo:
 
 
 def ask(
-    target: Netns,
-    link: LinkInfo,
-    addresses: Sequence[str],
-    sources: Mapping[int, bytes] | None = None,
-    *,
-    rounds: int = _PROBES,
-    seconds: float = ROUND_SECONDS,
-) -> list[tuple[str, str]]:
-    """Ask for the addresses by ARP or neighbour solicitation. Return a pair of address and MAC for each who answers.
+    target: Netns, link: LinkInfo, addresses: Sequence[str], sources: Mapping[int, bytes] | None = None
+) -> list[Answer]:
+    """Ask for the addresses in ``ROUNDS`` rounds, and return who answers.
 
-    ``sources`` has the sender's packed address for each family, by its length in bytes. Without one, the request is a
-    probe, which has only zeros as its source. Each of the ``rounds`` waits ``seconds``.
+    ``sources`` has the sender's packed address for each family, by its length in bytes.
     """
-    answers: set[tuple[str, str]] = set()
-    with _sockets(target, link, addresses) as sockets:
-        for _ in range(rounds):
-            for ip, socket in sockets.items():
-                source = (sources or {}).get(len(ip), bytes(len(ip)))
-                if socket.protocol == ARP:
-                    socket.send(_ARP_REQUEST + socket.mac + source + bytes(6) + ip, BROADCAST)
-                else:
-                    # A probe must not name its sender's MAC (RFC 4861, section 4.3).
-                    option = _SOURCE_MAC_OPTION + socket.mac if any(source) else b""
-                    _send_icmp(socket, source, _SOLICITED_NODES + ip[13:], _SOLICITATION, bytes(4) + ip + option)
-
-            for protocol, payload, sender in receive(list(sockets.values()), seconds):
-                # The MAC is read from the message and not from the frame, because redundant routers all name one
-                # virtual MAC in frames that come from their own MACs.
-                if protocol == ARP:
-                    claimed, mac = payload[14:18], payload[8:14]  # the sender's addresses
-                else:
-                    claimed = payload[48:64]  # the advertisement's target address; its first option follows
-                    mac = payload[66:72] if payload[64:66] == _TARGET_MAC_OPTION else sender
-                if claimed in sockets and len(answers) < _MAX_ANSWERS:
-                    answers.add((str(ipaddress.ip_address(claimed)), mac.hex(":")))
+    answers: set[Answer] = set()
+    with resolver(target, link, addresses) as asking:
+        ips = [ipaddress.ip_interface(address).ip for address in addresses]
+        for _ in range(ROUNDS):
+            for ip in ips:
+                asking.request(ip, source=(sources or {}).get(len(ip.packed)))
+            answers |= asking.listen(ROUND_SECONDS)
     return sorted(answers)
+
+
+class Resolver:
+    """Sends ARP requests and neighbour solicitations on one link, and collects the answers."""
+
+    def __init__(self, sockets: Mapping[int, PacketSocket]) -> None:
+        self._sockets = sockets
+        self._asked: set[bytes] = set()
+
+    def request(self, ip: Ip, *, source: bytes | None = None, to: str | None = None) -> None:
+        """Ask who has an address. Without a packed ``source`` address, the request is a probe.
+
+        With ``to``, the same packet goes only to that MAC.
+        """
+        socket, wanted = self._sockets[ip.version], ip.packed
+        mac = bytes.fromhex(to.replace(":", "")) if to else None
+        self._asked.add(wanted)
+        if ip.version == 4:
+            socket.send(_ARP_REQUEST + socket.mac + (source or bytes(4)) + bytes(6) + wanted, mac or BROADCAST)
+        else:
+            # A probe must not name its sender's MAC (RFC 4861, section 4.3).
+            option = _SOURCE_MAC_OPTION + socket.mac if source else b""
+            group = _SOLICITED_NODES + wanted[13:]
+            packet = _icmp(source or bytes(16), group, _SOLICITATION, bytes(4) + wanted + option)
+            socket.send(packet, mac or _group_mac(group))
+
+    def listen(self, seconds: float) -> set[Answer]:
+        """Return the answers to any earlier request that arrive within ``seconds``."""
+        answers: set[Answer] = set()
+        for protocol, payload, sender in receive(list(self._sockets.values()), seconds):
+            # The MAC is read from the message and not from the frame, because redundant routers all name one
+            # virtual MAC in frames that come from their own MACs.
+            if protocol == ARP:
+                claimed, mac = payload[14:18], payload[8:14]  # the sender's addresses
+            else:
+                claimed = payload[48:64]  # the advertisement's target address; its first option follows
+                mac = payload[66:72] if payload[64:66] == _TARGET_MAC_OPTION else sender
+            if claimed in self._asked and len(mac) == len(BROADCAST) and len(answers) < _MAX_ANSWERS:
+                answers.add(Answer(str(ipaddress.ip_address(claimed)), mac.hex(":")))
+        return answers
+
+
+@contextlib.contextmanager
+def resolver(target: Netns, link: LinkInfo, addresses: Sequence[str]) -> Iterator[Resolver]:
+    """Yield a resolver for the families of these addresses. Raises ``OSError``."""
+    with _sockets(target, link, addresses) as sockets:
+        yield Resolver(sockets)
 
 
 def announce(target: Netns, link: LinkInfo, addresses: Sequence[str], *, router: bool = False) -> None:
     """Send a gratuitous ARP request or an unsolicited neighbour advertisement for each address. Raises ``OSError``."""
     flags = bytes([_OVERRIDE | (_ROUTER if router else 0), 0, 0, 0])
     with _sockets(target, link, addresses) as sockets:
-        for ip, socket in sockets.items():
-            if socket.protocol == ARP:
+        for address in dict.fromkeys(ipaddress.ip_interface(address).ip for address in addresses):
+            socket, ip = sockets[address.version], address.packed
+            if address.version == 4:
                 socket.send(_ARP_REQUEST + socket.mac + ip + bytes(6) + ip, BROADCAST)
             else:
-                _send_icmp(socket, ip, _ALL_NODES, _ADVERTISEMENT, flags + ip + _TARGET_MAC_OPTION + socket.mac)
+                body = flags + ip + _TARGET_MAC_OPTION + socket.mac
+                socket.send(_icmp(ip, _ALL_NODES, _ADVERTISEMENT, body), _group_mac(_ALL_NODES))
 
 
 def announce_on_carrier(target: Netns, index: int, addresses: Sequence[str], *, router: bool = False) -> None:
@@ -183,8 +221,8 @@ def wait_for_carrier(target: Netns, index: int, timeout: float = CARRIER_SECONDS
 
 
 @contextlib.contextmanager
-def _sockets(target: Netns, link: LinkInfo, addresses: Sequence[str]) -> Iterator[dict[bytes, PacketSocket]]:
-    """Yield the socket for each packed address; those of one family share it."""
+def _sockets(target: Netns, link: LinkInfo, addresses: Sequence[str]) -> Iterator[dict[int, PacketSocket]]:
+    """Yield a socket for each IP version among the addresses."""
     ips = [ipaddress.ip_interface(address).ip for address in addresses]
     with contextlib.ExitStack() as stack:
         with netns.opened(target) as handle, netns.entered(handle):
@@ -195,7 +233,7 @@ def _sockets(target: Netns, link: LinkInfo, addresses: Sequence[str]) -> Iterato
                 # Byte 6 of an IPv6 packet is its next header, and byte 40 is the ICMPv6 type.
                 sockets[6] = stack.enter_context(PacketSocket(link.name, IPV6, {6: _ICMPV6, 40: _ADVERTISEMENT}))
                 sockets[6].join(link.index, _group_mac(_ALL_NODES))
-            yield {ip.packed: sockets[ip.version] for ip in ips}
+            yield sockets
         # The kernel takes some 15 ms to close each packet socket, and a pod's start need not wait for that.
         close = stack.pop_all().close
         try:
@@ -204,14 +242,14 @@ def _sockets(target: Netns, link: LinkInfo, addresses: Sequence[str]) -> Iterato
             close()
 
 
-def _send_icmp(socket: PacketSocket, source: bytes, group: bytes, type_: int, body: bytes) -> None:
-    """Send an ICMPv6 message of code 0 to a multicast group."""
+def _icmp(source: bytes, group: bytes, type_: int, body: bytes) -> bytes:
+    """Return an IPv6 packet with an ICMPv6 message of code 0 for a multicast group."""
     start = bytes([type_, 0])
     length = 4 + len(body)  # with the type, the code and the checksum
     check = checksum(source + group + struct.pack("!II", length, _ICMPV6) + start + body)
     # IP version 6, and the hop limit 255 that neighbour discovery requires.
     header = struct.pack("!IHBB", 6 << 28, length, _ICMPV6, 255) + source + group
-    socket.send(header + start + check + body, _group_mac(group))
+    return header + start + check + body
 
 
 def _group_mac(group: bytes) -> bytes:

@@ -18,7 +18,16 @@ from dataclasses import dataclass, field
 from ipaddress import ip_network
 from pathlib import Path
 
-from dragoman_hookspecs import DeviceError, JsonObject, Netns, Parameters, Safeguards, json_key
+from dragoman_hookspecs import (
+    DeviceError,
+    JsonObject,
+    Netns,
+    Parameters,
+    ProbeAttempt,
+    ProbeUnfinished,
+    Safeguards,
+    json_key,
+)
 from dragoman_kit import netns
 from dragoman_kit.hardware import _ethtool
 from dragoman_kit.host import _lifetimes, tags
@@ -67,7 +76,7 @@ class PodLink:
 
         with step(f"set the group of link {self.link.name}"):
             owners.mark_attached(self.netlink, self.link)
-        self._set_link()
+        self._set_link(with_mac=not self._hides_mac())
         if self.parameters.rate_limit:
             _shaping.apply(self.netlink, self.link, self.snapshot["identity"], self.parameters.rate_limit)
 
@@ -83,9 +92,11 @@ class PodLink:
         if not probing:
             self._add_addresses(addresses)
         self._separate_arp()
-        self._bring_up()
+        with self._taking_mac_afterwards() if self._hides_mac() else contextlib.nullcontext():
+            self._bring_up()
+            if probing:
+                self._probe()
         if probing:
-            self._probe()
             self._add_addresses(addresses)
         self._add_addresses(inherited)
         return self.finish(leases, table)
@@ -165,13 +176,13 @@ class PodLink:
             hosts = [ip.partition("/")[0] for ip in ips]
             changes.follow_ipv6(self.netlink, self.link.index, self._written_routes(), self._routers(), hosts)
 
-    def _set_link(self) -> None:
+    def _set_link(self, *, with_mac: bool) -> None:
         """Set the link's own attributes: MTU, MAC, queue length, flags and offload sizes."""
         parameters, link = self.parameters, self.link
-        has_mac_already = (parameters.mac or "").lower() == link.mac
+        keeps_mac = not with_mac or (parameters.mac or "").lower() == link.mac
         for what, key, value in (
             ("the MTU", "mtu", parameters.mtu),
-            ("the MAC", "address", None if has_mac_already else parameters.mac),
+            ("the MAC", "address", None if keeps_mac else parameters.mac),
             ("txQueueLength", "txqlen", parameters.tx_queue_length),
         ):
             if value is not None:
@@ -238,6 +249,9 @@ class PodLink:
     def _bring_up(self) -> None:
         with step(f"bring link {self.link.name} up"):
             self.netlink.set_link(self.link.index, up=True)
+        self._restore_ipv6_mtu()
+
+    def _restore_ipv6_mtu(self) -> None:
         if mtu := self.parameters.interface_sysctl_ipv6.get("mtu"):
             # The kernel resets the IPv6 MTU to the link's MTU when the link gets carrier. Reading the link makes the
             # kernel finish that first, and then the value is written again.
@@ -250,12 +264,50 @@ class PodLink:
         return bool(self.parameters.addresses) and (self.parameters.detect_conflicts or by_default)
 
     def _probe(self) -> None:
-        addresses, required = self.parameters.addresses, self.parameters.detect_conflicts
+        addresses, attempt = self.parameters.addresses, self.safeguards.attempt or ProbeAttempt()
         with step(f"detect address conflicts on link {self.link.name}"):
-            if self.safeguards.probe:
-                _conflicts.probe(self.target, self.link, addresses, host_link=self.probe_on, required=required)
-            else:
+            if not self.safeguards.probe:
                 _neighbours.probe(self.target, self.link.index, addresses, host_link=self.probe_on)
+                return
+            _conflicts.probe(
+                self.target,
+                self.link,
+                addresses,
+                identity=self.snapshot["identity"],
+                host_link=self.probe_on,
+                required=self.parameters.detect_conflicts or attempt.is_long,
+                likely_routers=_conflicts.unnamed_routers(attempt.drawn, self.gateways),
+            )
+        if not attempt.is_last:
+            raise ProbeUnfinished(f"nobody has answered the probe of link {self.link.name}")
+
+    def _hides_mac(self) -> bool:
+        """Return whether the link probes before it takes its MAC, so that a holder of that MAC can answer it."""
+        attempt = self.safeguards.attempt
+        can_hide = self.link.kind in ("macvlan", "veth") and self.parameters.mac is not None
+        return bool(attempt and attempt.hides_mac) and can_hide and self._probes()
+
+    @contextlib.contextmanager
+    def _taking_mac_afterwards(self) -> Iterator[None]:
+        """Give the link its MAC after the block. IPv6 starts only then, because it derives addresses from the MAC.
+
+        The link stays up, since a bridge's port would drop the announcements just after a change of carrier.
+        """
+        switch = self.proc / "sys/net/ipv6/conf" / self.link.name / "disable_ipv6"
+        with netns.entered(self.handle):
+            pauses_ipv6 = os.access(switch, os.W_OK) and switch.read_text().strip() == "0"
+            if pauses_ipv6:
+                sysctl.write(self.proc, "ipv6", self.link.name, {"disable_ipv6": "1"})
+
+        yield
+
+        with step(f"set the MAC of link {self.link.name} to {self.parameters.mac}"), _naming_taken_mac():
+            self.netlink.set_link(self.link.index, address=self.parameters.mac)
+        self.link = self.netlink.link_at(self.link.index) or self.link
+        if pauses_ipv6:
+            with netns.entered(self.handle):
+                sysctl.write(self.proc, "ipv6", self.link.name, {"disable_ipv6": "0"})
+            self._restore_ipv6_mtu()
 
     def _inherited(self, what: _lifetimes.Inheritable) -> Sequence[Entry]:
         return _lifetimes.inherited(self.snapshot, self.parameters, what)

@@ -65,6 +65,9 @@ def assigned(attachment: Attachment, mac: str | None) -> SourceAddresses:
     """Return the MAC and addresses that Dragoman gives the link. ``mac`` is the one that it has on the host."""
     parameters = attachment.record.allocation.parameters
     macs = filter(None, [parameters.mac or mac])
+    provided = attachment.record.addresses
+    if provided and provided.is_mac_unproven and attachment.record.attached is None:
+        macs = filter(None, [parameters.mac, mac])  # The link probes from the MAC that it has on the host.
     addresses = frozenset(str(ip_interface(address).ip) for address in parameters.addresses)
     return SourceAddresses(frozenset(macs), addresses, awaits_lease=bool(parameters.dhcp))
 

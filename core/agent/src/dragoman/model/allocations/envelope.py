@@ -67,7 +67,7 @@ _ROW_IF_SET = {
     "safeguards": "safeguards",
 }
 """Fields of the row that are at the top level unless they are None or False."""
-_ROW_IF_ANY = {"allocation_digest": "allocationDigest", "joined_requests": "joinedRequests"}
+_ROW_IF_ANY = {"allocation_digest": "allocationDigest", "joined_requests": "joinedRequests", "conflicts": "conflicts"}
 """Fields of the row that are at the top level unless they are empty."""
 _DEVICE = {"identity": "identity", "link": "hostLink"}
 """Fields of ``row.device`` that are always at the top level."""

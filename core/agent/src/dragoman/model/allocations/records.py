@@ -98,6 +98,8 @@ class AllocationRow:
     """The name of the request's DeviceClass. It is "" in rows that release 0.1.1 or an earlier one has written."""
     safeguards: Safeguards | None = None
     """Set for the link of a Network, unless release 0.1.8 has prepared it."""
+    conflicts: Mapping[str, str] = field(default_factory=dict)
+    """The addresses for which another machine has answered since the last attach, each with that machine's MAC."""
     single_spec: bool = False
     """Whether the guard is the device's only CDI spec, and also carries its container edits and metadata.
 

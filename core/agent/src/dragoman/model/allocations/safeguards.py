@@ -5,18 +5,18 @@ the links that cannot apply them, and keep a pod waiting with a taken address.
 """
 
 from dragoman.model.allocations.records import AllocationRow
-from dragoman_hookspecs import Link, Parameters, Safeguards
+from dragoman_hookspecs import Parameters, Safeguards
 from dragoman_kit import entries, parameter_rules
 from dragoman_kit.networks import is_of_network
 
 
 def safeguards_of(row: AllocationRow, parameters: Parameters) -> Safeguards | None:
-    """Return those of a device that has just been set up. ``parameters`` include its provider's addresses and routes.
+    """Return those of a device that is about to be set up. ``parameters`` include its provider's addresses and routes.
 
     A device of a hand-written class or a Multus definition has none.
     """
     entry = row.device.attributes.get(entries.ATTRIBUTE)
-    if not (isinstance(row.target, Link) and is_of_network(entry, row.device_class)):
+    if not is_of_network(entry, row.device_class):
         return None
 
     is_turned_off = row.parameters.get("detectConflicts") is False or bool(row.addresses and row.addresses.skips_probe)

@@ -62,6 +62,7 @@ from dragoman_hookspecs import (
     Recovered,
     RemoveMetadata,
     ReportPod,
+    Safeguards,
     SetupDevice,
     Verified,
     VerifyDevices,
@@ -254,10 +255,12 @@ class Hooks:
         plan: JsonObject = await calls.call("plan_device", request, about=about(allocation))
         return plan
 
-    async def setup_device(self, type_: str, allocation: Allocation, plan: JsonObject) -> Prepared:
+    async def setup_device(
+        self, type_: str, allocation: Allocation, plan: JsonObject, safeguards: Safeguards | None = None
+    ) -> Prepared:
         """Have the manager create or configure a device on the host."""
         calls = self._of(type_)
-        request = SetupDevice(allocation=allocation, plan=plan)
+        request = SetupDevice(allocation=allocation, plan=plan, safeguards=safeguards or Safeguards())
         prepared: Prepared = await calls.call("setup_device", request, about=about(allocation))
         if prepared.target is not None and not calls.plugin.has("attach_device"):
             why = "names a target to attach, and the plugin has no attach_device"
