@@ -12,6 +12,7 @@ from importlib.metadata import entry_points
 from pathlib import Path
 from unittest.mock import patch
 
+import pytest
 import yaml
 
 from dragoman.ledger.ledger import Ledger
@@ -64,10 +65,11 @@ RELEASES = (
     Release("53786968", devices=11, links=10),
     Release("50aeabf2", devices=11, links=10),
     Release("f3837b56", devices=11, links=10),
+    Release("1614702f", devices=11, links=10),
 )
 SINCE_0_1_1, SINCE_0_1_2, SINCE_0_1_3 = RELEASES[1:], RELEASES[2:], RELEASES[3:]
 SINCE_0_1_4, SINCE_0_1_5, SINCE_0_1_7 = RELEASES[4:], RELEASES[5:], RELEASES[7:]
-SINCE_0_1_8 = RELEASES[8:]
+SINCE_0_1_8, SINCE_0_1_9 = RELEASES[8:], RELEASES[9:]
 POLICIES = tuple(Release(f"{release}/policy", devices=7, links=7) for release in SINCE_0_1_2)
 """The nodes of ``recorders/policy.py``."""
 WITH_OPTIONS = tuple(Release(f"{release}/options", devices=2, links=2) for release in SINCE_0_1_3)
@@ -79,6 +81,16 @@ GUESTS = tuple(Release(f"{release}/guests", devices=2, links=2) for release in S
 """The nodes of ``recorders/guests.py``."""
 NETWORK_OBJECTS = tuple(Release(f"{release}/network-objects", devices=5, links=5) for release in SINCE_0_1_8)
 """The nodes of ``recorders/network_objects.py``."""
+NETWORK_RECIPES = tuple(Release(f"{release}/network-recipes", devices=7, links=7) for release in SINCE_0_1_9)
+"""The nodes of ``recorders/network_recipes.py``."""
+NODES_WITH_OBJECTS = RELEASES + POLICIES + NETWORKS + GUESTS + NETWORK_OBJECTS + NETWORK_RECIPES
+
+
+def oldest_and_last(recordings):
+    """Parametrize a slow test by ``stored``. Plain tox runs the last recording, and CI also the oldest."""
+    marks = dict.fromkeys(recordings, (pytest.mark.variation, pytest.mark.extended))
+    marks |= {recordings[0]: pytest.mark.variation, recordings[-1]: ()}
+    return pytest.mark.parametrize("stored", [pytest.param(each, marks=marks[each]) for each in recordings], ids=str)
 
 
 def with_uid_of(body):

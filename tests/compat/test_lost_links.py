@@ -7,7 +7,7 @@ import pytest
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.waiting import eventually
-from tests.compat.commits import V0_1_7, V0_1_8
+from tests.compat.commits import LAST, V0_1_7, V0_1_8
 from tests.compat.releases import create_environment, each_release
 from tests.e2e.harness import UPLINK
 from tests.e2e.setups.containers import unlisted_containers
@@ -81,7 +81,9 @@ async def remove_parent(harness, links_left):
     await eventually(are_detached, "the agent has detached the links of the missing parent")
 
 
-@pytest.mark.parametrize("through_0_1_8", [True, pytest.param(False, marks=[pytest.mark.soak, pytest.mark.extended])])
+@pytest.mark.soak
+@pytest.mark.extended
+@pytest.mark.parametrize("through_0_1_8", [True, False])
 async def test_pods_of_0_1_7_get_their_links_back_although_new_ones_are_refused(through_0_1_8, tmp_path):
     names = [f"{kind}-{moment}" for kind in KINDS for moment in MOMENTS]
     async with make_site(enabled=False) as site:  # as the chart of that release had it
@@ -112,7 +114,7 @@ async def test_pods_of_0_1_7_get_their_links_back_although_new_ones_are_refused(
         assert {name: forwarding(harness, name) for name in names} == {name: ["1", "1"] for name in names}
 
 
-@each_release(V0_1_8)
+@each_release(LAST)
 async def test_links_return_without_forwarding_if_they_had_none_also_after_a_rollback(released_python, release):
     names = [f"router-{moment}" for moment in MOMENTS]
     async with make_site() as site:
@@ -123,7 +125,7 @@ async def test_links_return_without_forwarding_if_they_had_none_also_after_a_rol
         for moment in MOMENTS:
             start_pod(site, "router", moment)
         await harness.running(*names)
-        as_started = {name: ["0", "1"] for name in names}
+        as_started = {name: ["0", "0"] for name in names}
         assert {name: forwarding(harness, name) for name in names} == as_started
 
         await remove_parent(harness, links_left=2)

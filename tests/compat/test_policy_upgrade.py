@@ -10,7 +10,7 @@ import uuid
 import pytest
 
 from dragoman_testkit.waiting import eventually
-from tests.compat.commits import LAST, V0_1_2, V0_1_3, V0_1_4, V0_1_5, V0_1_6, V0_1_7
+from tests.compat.commits import LAST, V0_1_2, V0_1_3, since
 from tests.compat.releases import each_release
 from tests.e2e.harness import holds
 from tests.policy import packets
@@ -27,7 +27,7 @@ pytestmark = [
     pytest.mark.extended,
 ]
 
-WITH_POLICY = (V0_1_2, V0_1_3, V0_1_4, V0_1_5, V0_1_6, V0_1_7, LAST)
+WITH_POLICY = since(V0_1_2)
 OUTSIDE, DB, WEB, STRANGER, LATE, LATER, CORE, RADIO, TWO_LINKS = 1, 10, 20, 30, 40, 41, 50, 51, 60
 ODD_NAMES = {70: "@net", 71: "a\\*", 72: "sctp"}
 IP_FREEBIND = 15

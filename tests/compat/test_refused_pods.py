@@ -11,7 +11,7 @@ from dragoman_testkit import objects
 from dragoman_testkit.sandbox.pods._status import pod_spec
 from dragoman_testkit.sandbox.runtime import CreateContainerError
 from dragoman_testkit.waiting import eventually
-from tests.compat.commits import LAST, V0_1_7
+from tests.compat.commits import V0_1_7, V0_1_8
 from tests.compat.releases import each_release
 from tests.e2e.harness import UPLINK
 from tests.e2e.setups.boots import new_boot
@@ -57,8 +57,7 @@ async def restart_containers(harness, names=tuple(REFUSALS)):
         assert "lan" in harness.pod_links(name)
 
 
-@pytest.mark.extended
-@each_release(LAST)
+@each_release(V0_1_8)
 async def test_a_networks_pod_outlasts_its_taken_address_and_a_policy_that_would_hold_it_back(released_python, release):
     async with make_site() as site:
         harness = site.harness

@@ -6,7 +6,7 @@ import sys
 import pytest
 
 from dragoman_testkit import objects
-from tests.compat.commits import V0_1_8
+from tests.compat.commits import LAST
 from tests.compat.releases import each_release
 from tests.policy import packets
 from tests.policy.sites import make_site
@@ -54,7 +54,7 @@ async def switch_to(harness, python):
     await harness.start()
 
 
-@each_release(V0_1_8)
+@each_release(LAST)
 async def test_a_replica_keeps_its_address_through_an_upgrade_an_edit_and_their_rollback(released_python, release):
     async with make_site() as site:
         harness = site.harness

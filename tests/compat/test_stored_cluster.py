@@ -19,7 +19,16 @@ from dragoman_testkit.contract.addresses import RunningProvider
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests.compat.recorders import KINDS
 from tests.compat.recorders.guests import launcher_pod
-from tests.compat.stored import GUESTS, NETWORK_OBJECTS, POLICIES, SINCE_0_1_1, SINCE_0_1_2, records, restore
+from tests.compat.stored import (
+    GUESTS,
+    NETWORK_OBJECTS,
+    POLICIES,
+    SINCE_0_1_1,
+    SINCE_0_1_2,
+    oldest_and_last,
+    records,
+    restore,
+)
 from tests.support import forks
 
 pytestmark = pytest.mark.variation
@@ -96,7 +105,7 @@ def template_for(api, name, networks):
     return api.create(admit(pod, ()))["spec"]["resourceClaims"][0]["resourceClaimTemplateName"]
 
 
-@pytest.mark.parametrize("stored", SINCE_0_1_1, ids=str)
+@oldest_and_last(SINCE_0_1_1)
 async def test_the_controller_keeps_what_running_pods_need_and_deletes_it_after_them(api, stored, start_controller):
     def templates():
         return {each["metadata"]["name"] for each in api.list("resourceclaimtemplates")}
@@ -117,7 +126,7 @@ async def test_the_controller_keeps_what_running_pods_need_and_deletes_it_after_
     await api.until(lambda: not any(each["endpoints"] for each in api.list("endpointslices")), 60)
 
 
-@pytest.mark.parametrize("stored", SINCE_0_1_1, ids=str)
+@oldest_and_last(SINCE_0_1_1)
 async def test_a_stable_address_is_released_and_moves_to_another_node_with_its_mac(api, stored, start_provider):
     record, reservation = records(stored.node)["stable"], stored.one("AddressReservation", "default.stable")
 
@@ -130,7 +139,7 @@ async def test_a_stable_address_is_released_and_moves_to_another_node_with_its_m
     assert (assigned.addresses, assigned.mac) == (record.attached.ips, reservation["spec"]["mac"])
 
 
-@pytest.mark.parametrize("stored", NETWORK_OBJECTS, ids=str)
+@oldest_and_last(NETWORK_OBJECTS)
 @pytest.mark.parametrize("replica", ["db-0", "db-1"])
 @pytest.mark.parametrize("request_name", ["container-0-request-0", "container-1-request-0", "container-2-request-1"])
 async def test_a_replica_keeps_its_address_and_mac_whatever_its_request_is_called(
@@ -154,7 +163,7 @@ async def test_a_replica_keeps_its_address_and_mac_whatever_its_request_is_calle
     assert uids(api, "addressreservations") == before
 
 
-@pytest.mark.parametrize("stored", SINCE_0_1_2, ids=str)
+@oldest_and_last(SINCE_0_1_2)
 async def test_a_migration_ends_and_the_next_gets_the_addresses_of_the_ipam_claim(
     api, stored, start_controller, start_provider
 ):
@@ -179,7 +188,7 @@ async def test_a_migration_ends_and_the_next_gets_the_addresses_of_the_ipam_clai
     await api.until(lambda: reservation["metadata"]["uid"] not in uids(api, "addressreservations"), 60)
 
 
-@pytest.mark.parametrize("stored", GUESTS, ids=str)
+@oldest_and_last(GUESTS)
 async def test_a_guest_without_an_ipam_claim_migrates_again_and_its_addresses_return_with_its_last_pod(
     api, stored, start_controller, start_provider
 ):
@@ -203,7 +212,7 @@ async def test_a_guest_without_an_ipam_claim_migrates_again_and_its_addresses_re
     await api.until(lambda: not api.list("addressreservations"), 60)
 
 
-@pytest.mark.parametrize("stored", SINCE_0_1_2, ids=str)
+@oldest_and_last(SINCE_0_1_2)
 async def test_an_address_stays_reserved_in_whereabouts_until_it_is_released(api, stored, start_provider):
     [lease] = (lease_of(each) for name, each in records(stored.node).items() if "multus" in name and each.addresses)
     kind, reserved = "overlappingrangeipreservations", stored.one("OverlappingRangeIPReservation")
@@ -217,7 +226,7 @@ async def test_an_address_stays_reserved_in_whereabouts_until_it_is_released(api
     await api.until(lambda: not api.list(kind) and not api.list("ippools")[0]["spec"]["allocations"], 60)
 
 
-@pytest.mark.parametrize("stored", POLICIES, ids=str)
+@oldest_and_last(POLICIES)
 async def test_the_controller_updates_the_peer_sets_that_released_agents_watch(api, stored, start_controller):
     def members():
         return {each["metadata"]["uid"]: set(each["spec"].get("members", ())) for each in api.list("peersets")}

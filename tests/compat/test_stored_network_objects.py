@@ -1,18 +1,15 @@
 """Today's controller takes over what a release generated from Networks, and the agents of both serve the result."""
 
-import subprocess
-import sys
-from contextlib import ExitStack
-
 import pytest
 
 from dragoman_kit.generated import PRECEDENCE_ANNOTATION, annotation
 from dragoman_network.translate import DRIVER_LABEL
 from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.sandbox.apiserver import ApiServer
+from tests.compat.controller import running_controller
 from tests.compat.recorders import KINDS
 from tests.compat.releases import create_environment
-from tests.compat.stored import NETWORK_OBJECTS, restore
+from tests.compat.stored import NETWORK_OBJECTS, oldest_and_last, restore
 from tests.e2e.workplace import workplace
 
 pytestmark = [pytest.mark.kernel, pytest.mark.variation, pytest.mark.asyncio(loop_scope="session")]
@@ -48,7 +45,7 @@ def pod(name, network):
     return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": {"containers": [container]}}
 
 
-@pytest.mark.parametrize("stored", NETWORK_OBJECTS, ids=str)
+@oldest_and_last(NETWORK_OBJECTS)
 @pytest.mark.parametrize("agent", ["today", "released"])
 async def test_no_spec_rank_or_device_changes_and_new_pods_start(stored, agent, tmp_path):
     recorded = generated(body for kind in GENERATED for body in stored.all(kind))
@@ -58,20 +55,13 @@ async def test_no_spec_rank_or_device_changes_and_new_pods_start(stored, agent, 
     async with workplace() as make:
         # Old fragments are kept only for claims that are older than the edit.
         harness = await make(api=ApiServer(extra=KINDS, now=lambda: 1_700_000_000))
-
-        def is_taken_over():
-            return all(annotation(harness.api.get("deviceclasses", name), DRIVER_LABEL) for name in networks)
-
         if agent == "released":
             harness.agent.python = create_environment(stored.commit.partition("/")[0], tmp_path)
         kernel.create_uplinks(["uplink1"])
-        restore(harness.api, *stored.all("Network"), *recorded, *map(without_owner, stored.all("ResourceClaim")))
+        restore(harness.api, *recorded, *map(without_owner, stored.all("ResourceClaim")))
         await harness.start()
 
-        with ExitStack() as stack:
-            command = [sys.executable, "-m", "dragoman", "--config", harness.node.settings_file, "controller"]
-            stack.callback(stack.enter_context(subprocess.Popen(command)).terminate)  # noqa: ASYNC220 - does not wait
-            await harness.until(is_taken_over, "the controller has marked the classes")
+        async with running_controller(harness, stored):
             harness.apply(*(pod(f"new-{name}", name) for name in networks))
             await harness.running(*(f"new-{name}" for name in networks))
 

@@ -21,11 +21,8 @@ from dragoman_kit.causes import NodeCauses, NodeChain
 from dragoman_testkit.contract.addresses import RunningProvider
 from plugins.addresses.tests.integration.conftest import api  # noqa: F401 - a fixture
 from tests.compat.stored import (
-    GUESTS,
-    NETWORK_OBJECTS,
     NETWORKS,
-    POLICIES,
-    RELEASES,
+    NODES_WITH_OBJECTS,
     SINCE_0_1_1,
     SINCE_0_1_2,
     SINCE_0_1_3,
@@ -42,7 +39,7 @@ def todays_crd(kind):
     return yaml.load((CRDS / f"{kind.lower()}s.yaml").read_text(), yaml.CSafeLoader)["spec"]
 
 
-@pytest.mark.parametrize("stored", RELEASES + POLICIES + NETWORKS + GUESTS + NETWORK_OBJECTS, ids=str)
+@pytest.mark.parametrize("stored", NODES_WITH_OBJECTS, ids=str)
 def test_each_is_valid_under_todays_crd(stored):
     """CEL rules are not evaluated. A field that the API server would prune is missed by the listing of names."""
     for body in (each for each in stored.objects if each["apiVersion"].startswith("dragoman.dev/")):

@@ -11,10 +11,10 @@ import pytest
 from dragoman_testkit.sysfs import write_files
 from dragoman_testkit.waiting import eventually
 from plugins.rdma.tests import simulated_node
-from tests.compat.commits import LAST, V0_1_3, V0_1_4, V0_1_5, V0_1_6, V0_1_7
+from tests.compat.commits import V0_1_3, since
 from tests.compat.recorders.options import OPTIONS, PODS, run_pods, wired_node
 from tests.compat.releases import each_release
-from tests.compat.stored import TRAFFIC_CLASSES, WITH_OPTIONS, edited_copy, restore
+from tests.compat.stored import TRAFFIC_CLASSES, WITH_OPTIONS, edited_copy, oldest_and_last, restore
 from tests.e2e.setups import numa_tokens
 from tests.e2e.setups.cdi_files import metadata_file, spec_classes
 from tests.e2e.setups.source_check import NO_NET_RAW, misjudged
@@ -43,11 +43,7 @@ async def check_and_delete_the_pods(harness):
 @pytest.mark.kernel
 @pytest.mark.nftables
 @pytest.mark.asyncio(loop_scope="session")
-@pytest.mark.parametrize(
-    "stored",
-    [*(pytest.param(older, marks=pytest.mark.variation) for older in WITH_OPTIONS[:-1]), WITH_OPTIONS[-1]],
-    ids=str,
-)
+@oldest_and_last(WITH_OPTIONS)
 async def test_pods_start_from_the_stored_state_with_the_cdi_ids_that_the_kubelet_has(stored):
     async with wired_node(singleCdiSpec=False) as harness:
         shutil.copytree(stored.path("state"), harness.node.state_dir, dirs_exist_ok=True)
@@ -68,7 +64,7 @@ async def test_pods_start_from_the_stored_state_with_the_cdi_ids_that_the_kubele
 @pytest.mark.kernel
 @pytest.mark.nftables
 @pytest.mark.asyncio(loop_scope="session")
-@each_release(V0_1_3, V0_1_4, V0_1_5, V0_1_6, V0_1_7, LAST)
+@each_release(*since(V0_1_3))
 async def test_running_pods_are_taken_over(released_python):
     async with wired_node(podUid=str(uuid.uuid4()), **OPTIONS) as harness:
         old = harness.agent

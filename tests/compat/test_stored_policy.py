@@ -8,11 +8,10 @@ import pytest
 from dragoman_policy._plugin import link_plugin
 from dragoman_testkit.waiting import eventually
 from tests.compat.recorders.policy import PODS
-from tests.compat.stored import POLICIES, attachments, restore, with_uid_of
+from tests.compat.stored import POLICIES, attachments, oldest_and_last, restore, with_uid_of
 from tests.e2e.setups.policy_pods import NEEDS_API
 from tests.policy import packets
 from tests.policy.sites import flows, make_site
-from tests.support import extended
 
 pytestmark = [
     pytest.mark.kernel,
@@ -63,7 +62,7 @@ def link_ids(ledger):
     return {name: each.id for name, each in attachments(ledger, link_plugin).items()}
 
 
-@pytest.mark.parametrize("stored", extended.unless_in(POLICIES, ci=[POLICIES[0], POLICIES[-1]]), ids=str)
+@oldest_and_last(POLICIES)
 async def test_rules_are_kept_rebuilt_without_the_api_server_and_removed_with_their_policies(stored):
     async with make_site(blocked=NEEDS_API) as site:
         site.label_namespace("default", {"team": "shop"})

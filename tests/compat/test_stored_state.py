@@ -33,10 +33,8 @@ from dragoman_testkit.bench import Bench, context
 from dragoman_testkit.contract.addresses import RunningProvider
 from dragoman_testkit.sriov import SimulatedCard
 from tests.compat.stored import (
-    GUESTS,
-    NETWORK_OBJECTS,
     NETWORKS,
-    POLICIES,
+    NODES_WITH_OBJECTS,
     RELEASES,
     SINCE_0_1_1,
     SINCE_0_1_2,
@@ -61,10 +59,10 @@ def pod():
     ("file", "counts"),
     [
         pytest.param(each.node, (each.devices, each.links), id=f"{each}-node")
-        for each in RELEASES + POLICIES + WITH_OPTIONS + NETWORKS + GUESTS + NETWORK_OBJECTS
+        for each in NODES_WITH_OBJECTS + WITH_OPTIONS
     ]
-    + [pytest.param(each.cards, (4, 3), id=f"{each}-cards") for each in RELEASES]
-    + [pytest.param(each.path("bond.db"), (3, 3), id=f"{each}-bond") for each in SINCE_0_1_2],
+    + [pytest.param(each.cards, (4, 3), id=f"{each}-cards") for each in RELEASES[:-1]]
+    + [pytest.param(each.path("bond.db"), (3, 3), id=f"{each}-bond") for each in SINCE_0_1_2[:-1]],
 )
 def test_the_ledger_opens_whole(file, counts):
     query = "SELECT claim_uid, request, document FROM "
@@ -81,6 +79,9 @@ def test_the_ledger_opens_whole(file, counts):
             was = allocated[row.claim.uid, row.key.request]
             assert row.device_class == was.get("device_class", "")
             assert row.allocation_digest == was.get("allocation_digest", "")
+            assert msgspec.to_builtins(row.lost_from) == was.get("lost_from")
+            assert list(row.joined_requests) == was.get("joined_requests", [])
+            assert (msgspec.to_builtins(row.safeguards) or {}).items() >= (was.get("safeguards") or {}).items()
             link = (was["prepared"]["target"] or {}).get("link", {})
             assert row.created_in_pod == link.get("created_in_pod", False)
             assert list(getattr(row.target, "redundant_ports", ())) == link.get("redundant_ports", [])
@@ -177,7 +178,7 @@ def test_a_dhcp_lease_is_renewed_and_released(stored, pod, tmp_path):
 
 
 @pytest.mark.kernel
-@pytest.mark.parametrize("stored", RELEASES, ids=str)
+@pytest.mark.parametrize("stored", RELEASES[:-1], ids=str)
 @pytest.mark.parametrize(("name", "index", "vlan", "driver"), [("link", 0, 100, "igbvf"), ("vfio", 1, 200, "vfio-pci")])
 def test_a_vf_is_recovered_after_a_reboot_and_freed(stored, tmp_path, name, index, vlan, driver):
     record = replace(records(stored.cards)[name], snapshot=None, attached=None, netns=None)

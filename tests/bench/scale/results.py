@@ -63,9 +63,9 @@ def _with_groups(step: str) -> Target:
     return Target(name, 1.5, MEDIAN, (WITH_GROUPS, step), ("networks-300", step))
 
 
-def _against_other(name: str, goal: float, unit: str, step: str) -> Target:
-    """The goals are for a comparison with 0.1.8 on 500 nodes."""
-    return Target(f"{name}, against the other release", goal, unit, ("networks-300", step), (OTHER_RELEASE, step))
+def _against_other(name: str, unit: str, step: str) -> Target:
+    """The goal is to cost no more than the last release. It leaves room for the noise between two runs."""
+    return Target(f"{name}, against the other release", 1.2, unit, ("networks-300", step), (OTHER_RELEASE, step))
 
 
 TARGETS = [
@@ -73,11 +73,11 @@ TARGETS = [
     *(target for run in _NETWORK_RUNS for target in _of_networks(run)),
     *(_among(count, step) for count in (300, 3000) for step in (_CLAIM, _LIMIT)),
     *map(_with_groups, (_CLAIM, _LIMIT)),
-    _against_other(f"scheduler CPU for a {_CLAIM}", 0.06, MEDIAN, _CLAIM),
-    _against_other(f"scheduler CPU for a {_LIMIT}", 0.09, MEDIAN, _LIMIT),
-    _against_other("memory of the scheduler", 0.29, PEAK, _LIMIT),
-    _against_other("memory of the controller", 0.49, PEAK, "controller start"),
-    _against_other("bytes to status --cluster", 0.12, RECEIVED, "status"),
+    _against_other(f"scheduler CPU for a {_CLAIM}", MEDIAN, _CLAIM),
+    _against_other(f"scheduler CPU for a {_LIMIT}", MEDIAN, _LIMIT),
+    _against_other("memory of the scheduler", PEAK, _LIMIT),
+    _against_other("memory of the controller", PEAK, "controller start"),
+    _against_other("bytes to status --cluster", RECEIVED, "status"),
     Target(
         "scheduler CPU for an annotated pod, against 8 networks",
         2,

@@ -182,27 +182,23 @@ def test_an_agent_opens_a_device_only_if_privileged(cluster, project, release):
             release.exec(min(release.pods()), "cat", "/host/device")
 
 
-def test_of_the_last_releases_plugin_images_only_a_compiled_one_must_be_rebuilt(cluster, release, tmp_path):
-    def build(project, tag, *, released):
-        archive = cluster.control_plane.disk / f"{project.name}-{tag}.tar"
-        agent_image.build_plugin(project, f"docker.io/library/{project.name}:{tag}", archive, released=released)
+def test_the_last_releases_plugin_images_keep_loading_also_a_compiled_one(cluster, release, tmp_path):
+    def build(project):
+        archive = cluster.control_plane.disk / f"{project.name}.tar"
+        agent_image.build_plugin(project, f"docker.io/library/{project.name}:old", archive, released=True)
         cluster.import_images(archive)
-        return f"{project.name}:{tag}"
+        return f"{project.name}:old"
 
     check_out(LAST, tmp_path)
     pure, compiled = (tmp_path / "docs" / "examples" / f"dragoman-{name}" for name in ("example", "netinfo"))
     shutil.copy(pure / "Dockerfile", compiled)
     (compiled / "hatch_build.py").write_text(COMPILING_HOOK)
     (compiled / "hatch.toml").write_text("[build.hooks.custom]\n")
-    images = {"example": build(pure, "old", released=True), "netinfo": build(compiled, "old", released=True)}
+    images = {"example": build(pure), "netinfo": build(compiled)}
     settings = {"settings.deviceManagerConfigs.bridgePort": {"bridge": "br0"}}  # without these, the example is disabled
     release.install_last({f"plugins.{name}.image": each for name, each in images.items()} | settings)
-    loaded, serving = [("0.1.0", "loaded")] * 6, release.ready()
+    loaded = [("0.1.0", "loaded")] * 6
     assert release.plugin("example") + release.plugin("netinfo") == loaded
 
-    release.upgrade()
-    release.wait_blocked(f"is not built for Dragoman's image: Python {agent_image.PYTHON}")
-    assert release.ready() == serving
-
-    release.roll_out(f"--set=plugins.netinfo.image={build(compiled, 'rebuilt', released=False)}")
+    release.roll_out()
     assert release.plugin("example") + release.plugin("netinfo") == loaded

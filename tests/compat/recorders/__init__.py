@@ -16,6 +16,7 @@ KINDS = (
     *EXTRA_KINDS,
     *whereabouts.KINDS,
     Resource(group="apps", plural="statefulsets", kind="StatefulSet"),
+    Resource(group="apps", plural="daemonsets", kind="DaemonSet"),
     Resource(group="", plural="services", kind="Service"),
     Resource(group="discovery.k8s.io", plural="endpointslices", kind="EndpointSlice"),
 )

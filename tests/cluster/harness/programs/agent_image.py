@@ -30,8 +30,6 @@ _EXAMPLE = WORKSPACE / "docs" / "examples" / "dragoman-example"
 _LOCKS = ("requirements.lock", "requirements-build.lock")
 PYTHON = (WORKSPACE / ".python-version").read_text().strip()
 _PYTHON_PREFIX = "/opt/python"
-_RELEASED_PYTHON = "3.11"
-"""What the last release's image has. It is Debian's own."""
 _SUITE = "bookworm"
 _PACKAGES = "libstdc++6,nftables"
 _PATH = "/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
@@ -78,7 +76,7 @@ def python_version(image: str, architecture: str) -> str:
 def build_plugin(project: Path, name: str, archive: Path, *, released: bool = False) -> None:
     """Build a plugin's own Dockerfile, with a local busybox and the standard image, or else the last release's."""
     dragoman = pull(f"docker-archive:{released_archive()}", NATIVE) if released else standard_id()
-    wheels = _locked_wheels(_release(), NATIVE, _RELEASED_PYTHON) if released else _locked_wheels()
+    wheels = _locked_wheels(_release() if released else WORKSPACE)
     bases = [f"--build-arg=DRAGOMAN={dragoman}", f"--build-arg=BASE={_busybox()}"]
     _build_image(project, name, archive, wheels, "--layers=false", *bases)
 
@@ -110,12 +108,12 @@ def _release() -> Path:
             run(["git", "-C", WORKSPACE, "archive", f"--output={source / '.tar'}", LAST])
             run(["tar", "--extract", f"--file={source / '.tar'}", f"--directory={source}"])
             name, archive = f"{REPOSITORY}:{RELEASED}", folder / f"{RELEASED}.tar"
-            _build_workspace(source, name, archive, _locked_wheels(source, NATIVE, _RELEASED_PYTHON), _released_base())
+            _build_workspace(source, name, archive, _locked_wheels(source), _base(NATIVE))
             shutil.copytree(source / "deploy", folder / "deploy")
             for lock in _LOCKS:
                 shutil.copy(source / lock, folder)
 
-    return cache.kept(f"released-image-{RELEASED}-{cache.digest(_SUITE, _PACKAGES)}", fill)
+    return cache.kept(f"released-image-{RELEASED}-{cache.digest(_SUITE, _PACKAGES, PYTHON)}", fill)
 
 
 def _documented_dockerfile() -> str:
@@ -178,19 +176,6 @@ def _base(architecture: str) -> str:
             _buildah("add", container, python, _PYTHON_PREFIX)
         _buildah("config", f"--env=PATH={_PYTHON_PREFIX}/bin:{_PATH}", container)
         _buildah("commit", "--rm", container, name)
-
-    cache.kept(f"base-{tag}", fill)
-    return name
-
-
-def _released_base() -> str:
-    """Return the name of a minimal Debian image with Debian's Python, which the first call creates."""
-    packages = f"python3,python3-pip,{_PACKAGES}"
-    tag = f"{_SUITE}-{cache.digest(packages)}"
-    name = f"localhost/dragoman-base:{tag}"
-
-    def fill(_folder: Path, _final: Path) -> None:
-        _buildah("commit", "--rm", _bootstrap(packages, NATIVE), name)
 
     cache.kept(f"base-{tag}", fill)
     return name
