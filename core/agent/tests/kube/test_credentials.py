@@ -11,7 +11,7 @@ import sys
 import threading
 from datetime import UTC, datetime
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from urllib.parse import parse_qs
+from urllib.parse import parse_qsl, unquote_plus
 
 import pytest
 import yaml
@@ -40,14 +40,27 @@ class Handler(BaseHTTPRequestHandler):
 
 
 class OidcIssuer(BaseHTTPRequestHandler):
+    """Follows RFC 6749 strictly. The server's ``client`` is where it must be named, its ID and its secret."""
+
     def do_GET(self):
         self.server.seen.append(self.path)
         self.answer({"token_endpoint": f"{self.server.url}/token"})
 
     def do_POST(self):
-        form = parse_qs(self.rfile.read(int(self.headers["Content-Length"])).decode())
-        is_client = self.headers["Authorization"] == f"Basic {base64.b64encode(b'cli:').decode()}"
-        if is_client and (form["grant_type"], form["refresh_token"]) == (["refresh_token"], ["old"]):
+        self.server.seen.append(self.path)
+        form = dict(parse_qsl(self.rfile.read(int(self.headers["Content-Length"])).decode(), keep_blank_values=True))
+        named = []
+        if header := self.headers["Authorization"]:
+            parts = base64.b64decode(header.removeprefix("Basic ")).decode().split(":")
+            named.append(("header", *map(unquote_plus, parts)))
+        if "client_id" in form:
+            named.append(("form", form["client_id"], form.get("client_secret")))
+
+        if len(named) > 1:
+            self.answer({"error": "invalid_request"}, status=400)
+        elif named != [self.server.client]:
+            self.answer({"error": "invalid_client"}, status=401)
+        elif (form["grant_type"], form["refresh_token"]) == ("refresh_token", "old"):
             self.answer({"access_token": "unused", "id_token": "new.e30.c", "refresh_token": "new"})
         else:
             self.answer({"error": "invalid_grant"}, status=400)
@@ -63,6 +76,7 @@ def serving(tls=None, handler=Handler):
     with ThreadingHTTPServer(("127.0.0.1", 0), handler) as server:
         server.seen, server.revoked = [], set()
         server.date = ""
+        server.client = ("header", "cli", "")
         server.url = f"{'https' if tls else 'http'}://127.0.0.1:{server.server_port}"
         if tls:
             server.socket = tls.wrap_socket(server.socket, server_side=True)
@@ -238,6 +252,18 @@ async def test_an_expired_oidc_token_is_renewed_and_nothing_else_is_saved(echo, 
     assert saved == login | {"id-token": "new.e30.c", "refresh-token": "new"}
 
 
+@pytest.mark.parametrize(
+    ("place", "secret", "requests"), [("header", "a+b:c%d", 1), ("form", "a+b:c%d", 2), ("form", None, 2)]
+)
+async def test_an_oidc_client_is_named_in_the_header_or_else_in_the_form(echo, tls, tmp_path, place, secret, requests):
+    with serving(tls, OidcIssuer) as issuer:
+        issuer.client = (place, "cli", secret)
+        login = expired_login(issuer) | {"idp-certificate-authority": str(tmp_path / "ca.crt"), "client-secret": secret}
+        async with connect(tmp_path, echo, {"auth-provider": {"name": "oidc", "config": login}}) as client:
+            assert await client.get("/") == b"Bearer new.e30.c"
+    assert issuer.seen.count("/token") == requests
+
+
 @pytest.mark.parametrize("empty", [{}, {"idp-certificate-authority": ""}, {"idp-certificate-authority-data": ""}])
 async def test_an_oidc_issuer_with_an_unknown_certificate_gets_no_request(echo, tls, tmp_path, empty):
     with serving(tls, OidcIssuer) as issuer:
@@ -273,7 +299,7 @@ async def test_an_oidc_issuer_may_have_an_authority_that_only_lenient_checking_a
 @pytest.mark.parametrize(
     ("change", "why"),
     [
-        ({"refresh-token": "revoked"}, "the OIDC issuer answered with status 400; log in again"),
+        ({"refresh-token": "revoked"}, "the OIDC issuer answered with status 40[01]; log in again"),
         ({"refresh-token": ""}, "has no refresh-token; log in again"),
         ({"idp-issuer-url": "http://127.0.0.1:1"}, "must begin with https://"),
         ({"idp-certificate-authority": "missing.crt"}, "idp-certificate-authority cannot be read"),

@@ -10,9 +10,10 @@ import ssl
 import time
 import urllib.request
 from dataclasses import replace
+from http import HTTPStatus
 from pathlib import Path
 from urllib.error import HTTPError
-from urllib.parse import urlencode
+from urllib.parse import quote_plus, urlencode
 
 import msgspec
 
@@ -25,6 +26,11 @@ LOG_IN = "log in again or use an exec plugin"
 _AUTHORITY = "idp-certificate-authority"
 _RENEW_BEFORE_SECONDS = 60.0
 _TIMEOUT_SECONDS = 30.0
+_REJECTIONS = (HTTPStatus.BAD_REQUEST, HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN)
+
+
+class _Rejected(AccessError):
+    """The issuer does not accept the client or its refresh token."""
 
 
 class _Provider(msgspec.Struct, rename="kebab"):
@@ -90,14 +96,31 @@ def _renew(provider: _Provider) -> _Tokens:
     issuer = (provider.idp_issuer_url or "").rstrip("/")
     discovery = _ask(_request(f"{issuer}/.well-known/openid-configuration"), _Discovery, trust)
 
-    client, secret = provider.client_id or "", provider.client_secret or ""
-    form = {"grant_type": "refresh_token", "refresh_token": provider.refresh_token}
-    # Issuers differ in where they look for the client: in the form, or in the header.
-    request = _request(discovery.token_endpoint)
-    request.data = urlencode(form | {"client_id": client, "client_secret": secret}).encode()
-    basic = base64.b64encode(f"{client}:{secret}".encode()).decode()
-    request.add_unredirected_header("Authorization", f"Basic {basic}")
-    return _ask(request, _Tokens, trust)
+    # A request may name the client in only one way (RFC 6749, section 2.3). Issuers differ in which they accept.
+    try:
+        return _ask(_client_in_header(discovery.token_endpoint, provider), _Tokens, trust)
+    except _Rejected:
+        return _ask(_client_in_form(discovery.token_endpoint, provider), _Tokens, trust)
+
+
+def _client_in_header(endpoint: str, provider: _Provider) -> urllib.request.Request:
+    request = _refresh_request(endpoint, provider, {})
+    login = f"{quote_plus(provider.client_id or '')}:{quote_plus(provider.client_secret or '')}"
+    request.add_unredirected_header("Authorization", f"Basic {base64.b64encode(login.encode()).decode()}")
+    return request
+
+
+def _client_in_form(endpoint: str, provider: _Provider) -> urllib.request.Request:
+    return _refresh_request(
+        endpoint, provider, {"client_id": provider.client_id, "client_secret": provider.client_secret}
+    )
+
+
+def _refresh_request(endpoint: str, provider: _Provider, client: dict[str, str | None]) -> urllib.request.Request:
+    form = {"grant_type": "refresh_token", "refresh_token": provider.refresh_token, **client}
+    request = _request(endpoint)
+    request.data = urlencode({key: value for key, value in form.items() if value}).encode()
+    return request
 
 
 def _authorities(provider: _Provider) -> str:
@@ -122,11 +145,13 @@ def _request(url: str) -> urllib.request.Request:
 
 def _ask[T](request: urllib.request.Request, answer: type[T], trust: ssl.SSLContext) -> T:
     """Return the issuer's answer. The message of an ``AccessError`` quotes nothing that could be a credential."""
+    is_rejected = False
     try:
         with urllib.request.urlopen(request, timeout=_TIMEOUT_SECONDS, context=trust) as response:  # noqa: S310 - as above
             return msgspec.json.decode(response.read(), type=answer)
     except HTTPError as error:
         error.close()
+        is_rejected = error.code in _REJECTIONS
         why = f"the OIDC issuer answered with status {error.code}; {LOG_IN}"
     except (OSError, ValueError, http.client.HTTPException) as error:
         cause = getattr(error, "reason", error)
@@ -135,4 +160,4 @@ def _ask[T](request: urllib.request.Request, answer: type[T], trust: ssl.SSLCont
             why = f"the OIDC issuer's certificate cannot be verified ({cause.verify_message}); {advice}"
         else:
             why = f"the OIDC issuer returned no token ({type(cause).__name__}); {LOG_IN}"
-    raise AccessError(why)
+    raise _Rejected(why) if is_rejected else AccessError(why)
