@@ -203,6 +203,12 @@ def test_nodes_with_the_same_plugin_share_a_row():
     assert [note.partition(",")[0] for note in notes] == ["node chainless: not checked", "node dead: not checked"]
 
 
+def test_a_plugins_rows_begin_with_its_oldest_version():
+    versions = ["0.1.9", "0.1.10", "0.2.0"]
+    rows, _ = grouped([report(each, facts(plugin("modem", version=each))) for each in versions], objects.DRIVER, NOW)
+    assert [row.version for row in rows if row.name == "modem"] == versions
+
+
 def test_removed_and_replaced_packages_are_told_apart():
     running = {"click": importlib.metadata.version("click"), "pluggy": "0.1", "dragoman-absent": "3"}
     removed, replaced = changed_packages(running)

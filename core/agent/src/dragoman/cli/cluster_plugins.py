@@ -4,6 +4,7 @@ The source is the field ``chain`` of each node's NodeReport, in which the agent 
 """
 
 import datetime as dt
+import re
 from collections import defaultdict
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -87,4 +88,9 @@ def _rows(chains: dict[str, NodeChain]) -> dict[Row, list[str]]:
     for name, holders in nodes_by_plugin.items():
         if lacking := chains.keys() - holders:
             nodes[Row(name, "", "", PluginState.NOT_AVAILABLE.value)] = lacking
-    return {row: sorted(nodes[row]) for row in sorted(nodes)}
+    return {row: sorted(nodes[row]) for row in sorted(nodes, key=_sort_key)}
+
+
+def _sort_key(row: Row) -> Row:
+    """Return a key by which version 0.1.9 comes before 0.1.10. A report may have any text as a version."""
+    return row._replace(version=re.sub("[0-9]+", lambda digits: digits[0].zfill(20), row.version))
