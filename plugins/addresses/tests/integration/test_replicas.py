@@ -12,7 +12,7 @@ from dragoman_addresses.pool._identity import blank_reservation
 from dragoman_addresses.pool._matching import has_last_use
 from dragoman_addresses.pool._reservations import RESERVATIONS, Holder, Owner, Reservation
 from dragoman_addresses.spec import POOLS
-from dragoman_hookspecs import AddressLease, Allocation, ApiRefused, AssignAddresses, Device, DeviceError, Parameters
+from dragoman_hookspecs import AddressLease, Allocation, AssignAddresses, Device, DeviceError, Parameters
 
 from .world import CLAIMS, DRIVER, OWNER, PODS, Filtered, identity, until
 
@@ -203,15 +203,8 @@ def test_an_edited_pod_starts_in_a_full_pool(world):
 
 
 @pytest.mark.variation
-def test_a_node_lists_all_reservations_only_while_the_crd_has_no_selectable_fields(world):
-    def refuse_fields(_verb, path):
-        if path.startswith(f"{RESERVATIONS}?fieldSelector"):
-            raise ApiRefused("field label not supported: spec.namespace", status=400)
-
+def test_a_node_never_lists_all_reservations(world):
     cluster = Filtered(world.api)
     agent = world.agent("a", cluster=cluster)
-    first = run_once(world, agent, lan(FIRST))
+    run_once(world, agent, lan(FIRST))
     assert cluster.count("list", RESERVATIONS) == cluster.count("list", f"{RESERVATIONS}?")
-
-    cluster.before = refuse_fields
-    assert run_once(world, agent, lan(SECOND)) == first

@@ -12,7 +12,6 @@ from plugins.policy.tests.cluster import (
     class_policy,
     device_class,
     network,
-    network_claim,
     pod,
     policy,
 )
@@ -58,24 +57,6 @@ def test_a_policy_that_is_ignored_gets_a_warning():
     result = check(policy(), *running(filtered=False))
 
     assert (result.exit_code, "is not enforced on pod db" in result.output) == (0, True), result.output
-
-
-def report(version):
-    chain = {"plugins": [{"version": version, "state": "running", "packages": {"policy": "dragoman-policy"}}]}
-    head = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "NodeReport", "metadata": {"name": "node-1"}}
-    return head | {"spec": {"nodeName": "node-1", "driver": "net.dragoman.dev"}, "status": {"chain": chain}}
-
-
-@pytest.mark.parametrize(
-    ("body", "version", "is_listed"),
-    [(policy(), "0.1.8", True), (policy(), "0.1.10", False), (class_policy("lan"), "0.1.8", False)],
-)
-def test_a_running_pod_that_a_bare_name_will_reach_is_listed_before_the_upgrade(body, version, is_listed):
-    db = pod("db", "db", image="any")
-
-    result = check(body, db, network_claim(db, "192.0.2.1/24"), report(version))
-
-    assert (result.exit_code, "its link net1 is filtered by" in result.output) == (0, is_listed), result.output
 
 
 @pytest.mark.variation

@@ -290,15 +290,8 @@ def read_reservation(cluster: Cluster, name: str) -> Reservation | None:
 
 
 def list_reservations(cluster: Cluster, fields: Mapping[str, str]) -> list[Reservation]:
-    """Return the reservations with these field values, and perhaps others. Raises ``DragomanError``."""
-    try:
-        bodies = cluster.list(api_path(RESERVATIONS, fields=fields))
-    except ApiRefused as error:
-        # The CRD of 0.1.8 has no selectable fields, and a rollback installs it before it replaces the agents.
-        if error.status != HTTPStatus.BAD_REQUEST:
-            raise
-        bodies = cluster.list(RESERVATIONS)
-    return [Reservation(body) for body in bodies]
+    """Return the reservations with these field values. Raises ``DragomanError``."""
+    return [Reservation(body) for body in cluster.list(api_path(RESERVATIONS, fields=fields))]
 
 
 def find(cluster: Cluster, path: str) -> JsonObject | None:

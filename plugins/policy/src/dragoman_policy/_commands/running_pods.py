@@ -1,12 +1,11 @@
 """Finds in a dump of a cluster the running pods that would not start again, for ``dragoman config check``.
 
 A refusal applies from a pod's next sandbox, so such a pod runs until its node reboots or it is recreated. The module
-also finds the policies that are not enforced, and would cut their pods' connections once they are, the
-running pods that a policy reaches only after the upgrade of their agent, and the policies that hold back new pods.
+also finds the policies that are not enforced, and would cut their pods' connections once they are, and the policies
+that hold back new pods.
 """
 
 import contextlib
-import re
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from functools import cached_property, partial
@@ -24,7 +23,7 @@ from dragoman_policy import _bypass, _findings
 from dragoman_policy._commands.new_pods import NewPods
 from dragoman_policy._commands.objects import Objects
 from dragoman_policy._grants import selecting
-from dragoman_policy._names import API_VERSION, KIND, PLUGIN_TYPE, is_network_object, short_name
+from dragoman_policy._names import API_VERSION, KIND
 from dragoman_policy._policy import Policy, read_policy
 from dragoman_policy._source_check.parameters import TYPE
 from dragoman_policy._source_check.plan import DROP_NET_RAW, Plan
@@ -34,10 +33,7 @@ _MALFORMED: Final = (KeyError, TypeError, AttributeError, ValueError)
 """What reading a malformed object raises. Other checks report such an object."""
 _CLAIM: Final = r"""\bkind["']?\s*:\s*["']?(ResourceClaim(Template)?|DeviceClass)\b"""
 """Selects the claims, templates and classes of every API version, in YAML or JSON."""
-_REPORT: Final = r"""\bkind["']?\s*:\s*["']?NodeReport\b"""
 _REFUSED: Final = "would not start again"
-_FIRST_WITH_BARE_NETWORKS: Final = (0, 1, 9)
-"""The first release in which a bare name matches a Network."""
 
 
 class RunningPods:
@@ -50,10 +46,6 @@ class RunningPods:
         """The names of the selected pods that have an unfiltered link, by the policy's key."""
         self._new_pods = NewPods()
         self._definitions: set[str] = set()
-        self._upgraded_nodes: set[str] = set()
-        """The nodes whose agents are known to match bare names with Networks."""
-        self._selected_by_bare_names: set[str] = set()
-        """The pods on those nodes that a rollback would open."""
         self._has_stored_classes = False
         """Whether classes or Networks are from a cluster. Only then is one that the input lacks known to be missing."""
         self._refuses = True
@@ -64,7 +56,6 @@ class RunningPods:
         """Add the checks in the order in which they need each other."""
         request.add_settings("policy", self._keep_settings)
         request.add_matching(_CLAIM, self._keep_claims)
-        request.add_matching(_REPORT, partial(_keep_each, self._keep_report))
         for kind, keep in ((kinds.NETWORKS, self._keep_network), (kinds.NETWORK_DEFINITIONS, self._keep_definition)):
             request.add(kind.api_version, kind.kind, partial(_keep_each, keep))
         request.add(API_VERSION, KIND, self._keep_policies)
@@ -96,12 +87,6 @@ class RunningPods:
     def _keep_definition(self, body: JsonObject) -> None:
         namespace = text_at(body, "metadata", "namespace") or "default"
         self._definitions.add(f"{namespace}/{text_at(body, 'metadata', 'name')}")
-
-    def _keep_report(self, body: JsonObject) -> None:
-        for group in objects_at(body, "status", "chain", "plugins"):
-            release = tuple(map(int, re.findall(r"\d{1,9}", text_at(group, "version"))[:3]))
-            if PLUGIN_TYPE in object_at(group, "packages") and release >= _FIRST_WITH_BARE_NETWORKS:
-                self._upgraded_nodes.add(text_at(body, "spec", "nodeName"))
 
     def _keep_policies(self, bodies: Sequence[JsonObject]) -> list[list[Fault]]:
         self._policy_bodies += bodies
@@ -150,27 +135,7 @@ class RunningPods:
         except _MALFORMED:
             return []
         messages = [*self._refusals_by_policies(links), *self._refusals_by_source_check(body, links)]
-        return [*(Fault("", message) for message in dict.fromkeys(messages)), *self._newly_selected(links)]
-
-    def _newly_selected(self, links: Sequence[Endpoint]) -> Iterator[Fault]:
-        """Yield a warning for each link that a policy selects only by a bare name, which an older agent ignores."""
-        for link in links:
-            policies = self._policies.get(link.pod.namespace, ())
-            older_names = frozenset(network for network in link.networks if not is_network_object(network))
-            before = {policy.name for policy in selecting(policies, link.pod, older_names) if policy.networks}
-            now = {policy.name for policy in selecting(policies, link.pod, link.networks) if policy.networks}
-            names = sorted(now - before)
-            if names and link.pod.node in self._upgraded_nodes:
-                self._selected_by_bare_names.add(link.pod.key)
-            elif names:
-                network = short_name(min(link.networks - older_names))
-                yield ConfigWarning(
-                    "",
-                    f"its link {link.interface} is filtered by {KIND} {some(names)} once its agent is newer than "
-                    f"0.1.8, because policy-for then matches the Network {network} too; "
-                    "'dragoman policy check' shows which connections that cuts. To mean only a definition, write "
-                    "namespace/name in that annotation; to mean the Network, dragoman.dev/policy-for-class",
-                )
+        return [Fault("", message) for message in dict.fromkeys(messages)]
 
     def _refusals_by_policies(self, links: Sequence[Endpoint]) -> Iterator[str]:
         """Yield why policy would refuse the pod of these links, and record the policies that it ignores."""
@@ -205,8 +170,6 @@ class RunningPods:
             )
 
     def _notes(self) -> Iterator[str]:
-        if pods := sorted(self._selected_by_bare_names):
-            yield f"a policy selects pod {some(pods, 10)} by a Network's name in policy-for, which 0.1.8 would ignore"
         if self._has_pods_with_claims and self._policy_bodies and not self._has_claims:
             yield "what the policies mean for running pods is not checked, because the files lack their ResourceClaims"
 

@@ -13,7 +13,7 @@ from dragoman_kit.pod._dhcp.client import Lease
 from dragoman_kit.pod._routing.withholding import Precedence
 
 _TOP_LEVEL_KEYS = ("host_ip", "default_route", "host_name", "probes")
-"""Fields of ``LeasedLink`` that may be at the file's top level, where releases up to 0.1.8 stored or ignore them."""
+"""Fields of ``LeasedLink`` that may be at the file's top level, where releases up to 0.1.9 stored them."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -65,7 +65,6 @@ class StoredLease:
 def write(path: Path, stored: StoredLease) -> None:
     """Replace the file. Raises ``OSError``."""
     content = dataclasses.asdict(stored)
-    content["probes"] = content["link"].pop("probes")  # After a rollback, an unknown key in the link would be an error.
     files.write_atomic(path, json.dumps(content).encode(), durable=False)  # No pod survives a power loss.
 
 
