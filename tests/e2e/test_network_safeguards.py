@@ -2,6 +2,7 @@
 
 import contextlib
 import json
+import re
 import socket
 import struct
 import sys
@@ -13,9 +14,9 @@ from dragoman_network.translate import translate
 from dragoman_testkit import netns, objects
 from dragoman_testkit._dhcp_server import Offer, serving
 from dragoman_testkit.waiting import eventually
-from tests.e2e.harness import holds
 from tests.objects.addresses import address_pool
 from tests.support.iproute import ip, wait_until_local
+from tests.support.switches import arp_peak, neighbour
 
 pytestmark = pytest.mark.kernel
 
@@ -121,14 +122,75 @@ async def test_a_pod_gets_the_one_free_address_and_every_view_has_it(make_harnes
 
 
 @pytest.mark.variation
-async def test_a_pod_tries_three_other_addresses_at_most(make_harness, machine):
+async def test_a_pod_goes_on_trying_addresses_without_exceeding_the_rate_of_arp_inspection(make_harness, machine):
     lan = await start_lan(make_harness, machine)
-    take(lan, *range(1, 9))
-    lan.network("lan", first(8))
-    lan.pod("app")
-    await lan.waits("app", "3 others were taken too; exclude the addresses of other machines from network lan")
-    await holds(lambda: len(lan.harness.events("app", "AddressReplaced")) <= 3, "no further address is tried", 2)
+    take(lan, *range(1, 6))
+    lan.network("lan", first(5))
+    with contextlib.ExitStack() as stack:
+        with machine.entered():
+            requests = stack.enter_context(neighbour("eth0"))
+        lan.pod("app")
+        await lan.waits("app", "3 or more others were taken too; the pod tries another every few seconds; exclude")
+        await lan.waits("app", "gets no other")
+
+    assert {request.address for request in requests if request.unicast_to} == {f"192.0.2.{n}" for n in range(1, 6)}
     assert len(lan.harness.events("app", "AddressReplaced")) == 3
+    assert arp_peak(requests) < 15
+
+
+@pytest.mark.variation
+async def test_a_conflict_outlasts_a_restart_a_dead_cable_and_a_silent_probe(make_harness, machine):
+    lan = await start_lan(make_harness, machine)
+    harness = lan.harness
+    take(lan, 7)
+    lan.network("lan", {"type": "macvlan", "parent": "data0", "parameters": {"addresses": ["192.0.2.7/24"]}})
+    lan.pod("app")
+    await lan.waits("app", f"192.0.2.7 is already used by {ROUTER_MAC}")
+
+    await harness.agent.kill()
+    lan.on_machine("link set eth0 down")
+    await harness.agent.start()
+    await lan.waits("app", "the pod waits until it can probe again")
+
+    lan.on_machine("address flush dev eth0", "link set eth0 up")
+    await lan.waits("app", "the pod starts once 3 probes in a row get no answer")
+    with contextlib.ExitStack() as stack:
+        with machine.entered():
+            requests = stack.enter_context(neighbour("eth0"))
+        await harness.running("app")
+    assert len([request for request in requests if request.is_probe and request.address == "192.0.2.7"]) >= 6
+
+
+@pytest.mark.variation
+async def test_the_node_leaves_off_a_gateway_address_that_the_router_has(make_harness, machine):
+    lan = await start_lan(make_harness, machine)
+    harness = lan.harness
+    take(lan, 1)
+    ip("link add br0 up type bridge", "link set data0 master br0")
+    gateways = {"gatewayAddresses": ["192.0.2.1/24", "2001:db8::1/64"]}
+    spec = {"type": "bridge", "parent": "br0", "ranges": ["192.0.2.10-192.0.2.20/24"], "parameters": gateways}
+    lan.network("lan", spec)
+
+    def on_bridge():
+        return re.findall(r"inet6? (\S+)", ip("address show dev br0 scope global"))
+
+    await lan.running("app")
+    assert on_bridge() == ["2001:db8::1/64"]
+    await harness.until(lambda: ROUTER_MAC in str(harness.events("app", "GatewayAddressTaken")), "it is reported")
+
+    # A repair does not add it while the router is away.
+    await harness.agent.kill()
+    lan.on_machine("address flush dev eth0")
+    ip("address flush dev br0 scope global")
+    await harness.agent.start()
+    await harness.until(on_bridge, "the free gateway address is restored")
+    assert on_bridge() == ["2001:db8::1/64"]
+
+    take(lan, 1)
+    same = {"ranges": ["192.0.2.30-192.0.2.40/24"], "parameters": gateways | {"detectConflicts": False}}
+    lan.network("same", spec | same)
+    await lan.running("other", "same")
+    assert on_bridge() == ["192.0.2.1/24", "2001:db8::1/64"]
 
 
 @pytest.mark.variation

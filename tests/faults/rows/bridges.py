@@ -4,7 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from dragoman_testkit import objects
+from dragoman_network.translate import translate
+from dragoman_testkit import netns, objects
 from tests.e2e.netfilter import SYSCTLS, filter_bridges, nft, source_seen
 from tests.faults.fault import fault
 from tests.support.iproute import ip
@@ -51,6 +52,20 @@ async def forward_chain_drops_bridged_packets(node):
     nft('add rule ip filter FORWARD iifname != "fw*" accept; add rule ip filter FORWARD iifname gw0 oifname gw0 accept')
     yield
     nft("add rule ip filter FORWARD iifname fw0 oifname fw0 accept")
+
+
+@fault("GatewayAddressTaken", naming=["172.30.3.1/24 to gw1", "02:00:00:00:00:aa", "gatewayAddresses"])
+async def the_router_has_a_networks_gateway_address(node):
+    router = node.resources.enter_context(netns.pod())
+    ip("link add gw1 up type bridge")
+    ip(f"link add lan3 master gw1 up type veth peer name eth0 address 02:00:00:00:00:aa netns {router.netns.path}")
+    with router.entered():
+        ip("link set eth0 up", "address add 172.30.3.1/24 dev eth0")
+    spec = {"type": "bridge", "parent": "gw1", "parameters": {"gatewayAddresses": ["172.30.3.1/24"]}}
+    node.apply(*translate({"metadata": {"name": "gated"}, "spec": spec}, objects.DRIVER).objects)
+    await node.running_pod("app", "gated")
+    yield
+    node.delete_pod("app")
 
 
 @fault("CalicoUsesGateway", naming=["172.30.2.1 on gw0", "vxlan.calico", "kubernetes-internal-ip"])

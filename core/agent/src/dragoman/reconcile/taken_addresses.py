@@ -121,12 +121,12 @@ class TakenAddresses:
 
     async def _follow_source(self, row: AllocationRow) -> AllocationRow:
         """Return the row with the addresses that its provider assigns now, as after a fixed one was corrected."""
-        if not self._context.hooks.addresses.replaces_taken(self._context.record(row)):
+        if not (row.addresses and self._context.hooks.addresses.replaces_taken(self._context.record(row))):
             return row
         try:
             return await self._assign(row, taken={})
         except DragomanError as error:
-            if row.addresses and _ips(row.addresses.drawn).intersection(row.conflicts):
+            if _ips(row.addresses.drawn).intersection(row.conflicts):
                 address, mac = next(iter(row.conflicts.items()))
                 raise DeviceError(f"address {address} is already used by {mac}, {_NO_OTHER}: {error}") from error
             return row  # The pod need not wait for the API server, or for an edit that it cannot follow.
