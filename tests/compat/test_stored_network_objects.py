@@ -2,6 +2,7 @@
 
 import pytest
 
+from dragoman_kit.allocated_networks import RECORD_DRIVER
 from dragoman_kit.generated import PRECEDENCE_ANNOTATION, annotation
 from dragoman_network.translate import DRIVER_LABEL
 from dragoman_testkit.sandbox import kernel
@@ -21,11 +22,17 @@ def generated(bodies):
     return [body for body in bodies if DRIVER_LABEL in body["metadata"].get("labels", {})]
 
 
+def without_record(spec):
+    """Return a spec without the entry that names a class's Network. Adding that entry is no edit."""
+    config = [entry for entry in spec.get("config", ()) if entry["opaque"]["driver"] != RECORD_DRIVER]
+    return spec | {"config": config}
+
+
 def essentials(bodies):
     """Return the spec of each object, and the rank of each fragment, by UID."""
     return {
         body["metadata"]["uid"]: (
-            body["spec"],
+            without_record(body["spec"]),
             body["kind"] == "ConfigFragment" and annotation(body, PRECEDENCE_ANNOTATION),
         )
         for body in bodies

@@ -36,16 +36,14 @@ OTHER_MEANINGS = {
 """Where a plugin's name stands for something else, by module and name."""
 
 FOR_GENERATED_FRAGMENTS = {
-    ("model/allocations/safeguards.py", KIT_MODULE_FOR_MULTUS),
-    ("model/allocations/shared_links.py", KIT_MODULE_FOR_MULTUS),
     ("plugins/blocked.py", "Multus"),
     ("reconcile/report.py", KIT_MODULE_FOR_MULTUS),
     ("reload/fragments/fragment.py", KIT_MODULE_FOR_MULTUS),
     ("reload/fragments/placement.py", KIT_MODULE_FOR_MULTUS),
     ("reload/fragments/placement.py", "Multus"),
 }
-"""The exception: the agent knows the devices of generated ConfigFragments. It keeps other classes from them, decides
-between rival Networks, and gives the link of a Network its defaults."""
+"""The exception: the agent knows the devices of generated ConfigFragments. It keeps other classes from them, and
+decides between rival Networks."""
 
 
 def named_plugins(source):

@@ -44,6 +44,7 @@ from dragoman_hookspecs.address_provider import (
 )
 from dragoman_hookspecs.allocations import (
     AddressLease,
+    AllocatedNetwork,
     Allocation,
     AssignedAddresses,
     Attached,
@@ -182,6 +183,7 @@ __all__ = [
     "AddressLease",
     "AddressProvider",
     "AdmitDevice",
+    "AllocatedNetwork",
     "Allocation",
     "AmendDevices",
     "Amendment",

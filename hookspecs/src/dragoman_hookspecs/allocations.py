@@ -174,6 +174,14 @@ class Parameters:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class AllocatedNetwork:
+    """The Network that a device is allocated for."""
+
+    name: str
+    """The Network's name, which is also that of its class. The Network may have been edited or deleted since."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Allocation:
     """One device of one claim, as the scheduler allocated it."""
 
@@ -201,6 +209,8 @@ class Allocation:
     device_class: str = ""
     """The class that the request names. If an older agent has not recorded it, it is empty until this agent has read
     the claim again, soon after its start."""
+    network: AllocatedNetwork | None = None
+    """The Network of that class. None for a hand-written class, a Multus definition and admin access."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -6,6 +6,7 @@ import re
 import pytest
 
 from dragoman_hookspecs import (
+    AllocatedNetwork,
     Allocation,
     AssignedAddresses,
     Attached,
@@ -17,11 +18,15 @@ from dragoman_hookspecs import (
 )
 from dragoman_network._pods import PodAddresses
 
+LAN = AllocatedNetwork(name="lan")
 
-def record(entry="network-lan-0123456789", **fields):
-    device = Device(name="link", identity="link", attributes={"entry": entry})
+
+def record(network=LAN, **fields):
+    device = Device(name="link", identity="link")
     claim = {"claim_uid": "1", "claim_namespace": "shop", "claim_name": "web", "request": "net", "pool": "node"}
-    allocation = Allocation(**claim, device=device, device_class="lan", parameters=Parameters(pod_if_name="lan"))
+    allocation = Allocation(
+        **claim, device=device, device_class="lan", network=network, parameters=Parameters(pod_if_name="lan")
+    )
     return Record(allocation=allocation, **fields)
 
 
@@ -57,6 +62,6 @@ def test_no_two_interfaces_share_a_variable():
 
 
 def test_the_event_has_only_the_links_of_networks():
-    records = [record(attached=Attached(interface="lan")), record("storage", attached=Attached(interface="net1"))]
+    records = [record(attached=Attached(interface="lan")), record(network=None, attached=Attached(interface="net1"))]
     (event,) = PodAddresses().observe_pod(ObservePod(namespace="shop", name="web", records=records)).events
     assert (event.message, event.warning) == ("lan has no address", False)

@@ -7,6 +7,7 @@ import pytest
 
 from dragoman_hookspecs import (
     AdmitDevice,
+    AllocatedNetwork,
     Allocation,
     ApiRefused,
     Device,
@@ -22,7 +23,7 @@ from dragoman_testkit.bench import context
 from plugins.policy.tests.cluster import class_policy, pod
 
 MISSING = ApiRefused("not found", status=404)
-NETWORK_ENTRY = "network-lan-0123456789"
+LAN = AllocatedNetwork(name="lan")
 
 
 class OnePolicy:
@@ -56,10 +57,10 @@ def started(folder, cluster):
         plugin.stop()
 
 
-def request(entry=NETWORK_ENTRY, device_class="lan", **fields):
+def request(network=LAN, **fields):
     claim = {"claim_uid": "uid", "claim_namespace": "shop", "claim_name": "db", "request": "net", "pool": "node-1"}
-    device = Device(name="mv0", identity="mv0", attributes={"entry": entry})
-    allocation = Allocation(**claim, device=device, device_class=device_class)
+    device = Device(name="mv0", identity="mv0")
+    allocation = Allocation(**claim, device=device, device_class="lan", network=network)
     prepared = Prepared(target=Link(name="mv0", identity="mv0"))
     return AdmitDevice(record=Record(allocation=allocation, prepared=prepared), manager="macvlan", **fields)
 
@@ -81,8 +82,7 @@ def test_a_new_claim_waits_until_a_network_of_its_policy_is_known_to_exist(tmp_p
     ("classes", "admission"),
     [
         ("lna", request(was_prepared=True)),
-        ("lna", request("by-hand")),
-        ("lna", request("network-a-0123456789", "multus.shop.lan")),  # a VF of the extended resource network_a
+        ("lna", request(network=None)),
         ("lan", request()),
     ],
 )

@@ -6,6 +6,7 @@ from dataclasses import replace
 import pytest
 
 import dragoman_hookspecs as specs
+from dragoman_hookspecs import AllocatedNetwork
 from dragoman_kit.managers import StackedParameters
 from dragoman_rdma import plugin
 from dragoman_testkit.bench import allocate
@@ -27,8 +28,9 @@ def shared(*ips):
 
 
 def in_network(record):
-    device = replace(record.allocation.device, attributes={"entry": "network-sriov-0123456789"})
-    return replace(record, allocation=replace(record.allocation, device=device, device_class="lan"))
+    return replace(
+        record, allocation=replace(record.allocation, device_class="lan", network=AllocatedNetwork(name="lan"))
+    )
 
 
 class TestContract(LinkPluginContract):

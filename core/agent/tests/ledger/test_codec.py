@@ -22,6 +22,7 @@ from dragoman.model.allocations.records import (
 from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman.model.claims.claim import ClaimRef, Consumer
 from dragoman_hookspecs import (
+    AllocatedNetwork,
     AssignedAddresses,
     Attached,
     Capacity,
@@ -120,6 +121,7 @@ allocation_keys = full(
 allocation_rows = full(
     AllocationRow,
     device_class=words,
+    allocated_network=st.none() | full(AllocatedNetwork, name=words),
     safeguards=st.none() | st.builds(Safeguards, probe=st.booleans(), no_advertised_default=st.booleans()),
     joined_requests=st.lists(st.text(max_size=8), max_size=2).map(tuple),
     single_spec=st.booleans(),

@@ -69,6 +69,10 @@ class _Warning(_Part, frozen=True):
     advice: str = ""
 
 
+class _PodNetwork(_Part, frozen=True):
+    name: str = ""
+
+
 class StatusData(_Part, frozen=True, kw_only=True):
     """What an agent of any release reports about a prepared device."""
 
@@ -76,6 +80,8 @@ class StatusData(_Part, frozen=True, kw_only=True):
 
     manager: str = ""
     pool: str | None = None
+    pod_network: _PodNetwork | None = None
+    """Has the ``name`` of the device's Network. Agents up to 0.1.9 do not write it, so ask ``ReportedDevice``."""
     config: JsonObject | None = None
     """The parameters in effect."""
     device: JsonObject | None = None

@@ -5,7 +5,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from ipaddress import ip_interface
 
-from dragoman_hookspecs import JsonObject, Route, merge_parameters, select_parameters, values
+from dragoman_hookspecs import AllocatedNetwork, JsonObject, Route, merge_parameters, select_parameters, values
+from dragoman_kit import allocated_networks, entries
 from dragoman_kit._status_data import StatusData
 from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
 
@@ -15,8 +16,10 @@ __all__ = [
     "claim_names",
     "classes_by_request",
     "device_classes",
+    "is_generated",
     "joined_requests",
     "reported_devices",
+    "reported_network",
 ]
 
 
@@ -27,6 +30,8 @@ class ReportedDevice:
     name: str
     request: str
     device_class: str
+    network: AllocatedNetwork | None = None
+    """The Network that it is allocated for."""
     report_as: str
     """The name that its class reports, such as a Multus definition's ``namespace/name``, or empty."""
     pod_uid: str
@@ -42,6 +47,11 @@ class ReportedDevice:
     """The field ``data`` of the status entry."""
     drift: str = ""
     """Why the agent cannot repair the device or a link plugin's work on it, or empty."""
+
+    @property
+    def network_name(self) -> str:
+        """The name of its Network, or ""."""
+        return self.network.name if self.network else ""
 
     @property
     def status(self) -> StatusData:
@@ -122,6 +132,12 @@ def claim_names(pod: JsonObject) -> list[str]:
     return [name for reference in references if (name := text_at(reference, "resourceClaimName"))]
 
 
+def is_generated(claim: JsonObject) -> bool:
+    """Return whether Kubernetes has created the claim for one pod, from a template or for the pod's limits."""
+    owner_kinds = {owner.get("kind") for owner in objects_at(claim, "metadata", "ownerReferences")}
+    return bool(text_at(claim, "metadata", "generateName")) or "Pod" in owner_kinds
+
+
 def device_classes(claim: JsonObject) -> set[str]:
     """Return the names of the DeviceClasses that a claim of any API version requests, with all alternatives."""
     choices = []
@@ -164,6 +180,16 @@ def reported_devices(claim: JsonObject, driver: str) -> list[ReportedDevice]:
     return devices
 
 
+def reported_network(
+    data: StatusData, device_class: str, record: AllocatedNetwork | None = None
+) -> AllocatedNetwork | None:
+    """Return the Network of a prepared device, or None. ``record`` is that of its request."""
+    if data.pod_network and data.pod_network.name == device_class:
+        # The agent has seen the device, whose attributes it may have cut from the status.
+        return record or AllocatedNetwork(name=device_class)
+    return allocated_networks.network_of(device_class, record, entry=data.attribute(entries.ATTRIBUTE))
+
+
 def _device(claim: JsonObject, entry: JsonObject, data: StatusData) -> ReportedDevice | None:
     """Combine a status entry with its allocation result and parameters. Return None for admin access."""
     allocation = claim["status"]["allocation"]["devices"]
@@ -175,13 +201,16 @@ def _device(claim: JsonObject, entry: JsonObject, data: StatusData) -> ReportedD
     if result.get("adminAccess"):
         return None
 
-    of_class, of_claim = select_parameters(allocation.get("config") or (), result["driver"], result["request"])
+    config, device_class = allocation.get("config") or (), _device_class(claim, result["request"])
+    of_class, of_claim = select_parameters(config, result["driver"], result["request"])
+    record = allocated_networks.recorded(config, result["request"], device_class)
     conditions = entry.get("conditions") or ()
     drifted = (condition for condition in conditions if condition.get("reason") == "Drifted")
     return ReportedDevice(
         name=str(result["device"]),
         request=str(result["request"]),
-        device_class=_device_class(claim, result["request"]),
+        device_class=device_class,
+        network=reported_network(data, device_class, record),
         report_as=str((merge_parameters(of_class).get("reportAs") or {}).get("name", "")),
         pod_uid=data.attachment.pod_uid if data.attachment else "",
         interface=str(network.get("interfaceName") or ""),

@@ -14,7 +14,6 @@ from typing import ClassVar, Final
 
 from dragoman_hookspecs import Device, JsonObject
 from dragoman_kit import entries
-from dragoman_kit.json_access import text_at
 from dragoman_kit.wording import as_utf8
 
 __all__ = [
@@ -33,10 +32,8 @@ __all__ = [
     "VfCount",
     "addressed_nics_entry",
     "is_hardware_entry",
-    "is_of_network",
     "may_serve_several",
     "network_fragment_name",
-    "network_of",
     "network_of_fragment",
     "numa_token",
     "shares_vlans",
@@ -102,21 +99,6 @@ def network_of_fragment(name: str) -> str:
     """Return the Network in a name that ``network_fragment_name`` has returned, or ""."""
     named = _NETWORK_FRAGMENT.fullmatch(name)
     return named[1] if named else ""
-
-
-def is_of_network(entry: object, device_class: str) -> bool:
-    """Return whether a device with this attribute ``entry`` was allocated through a Network.
-
-    The VFs of an extended resource such as ``network_a`` have such an entry too. But the class of a Multus definition
-    has a dot, which a Network's name cannot have.
-    """
-    return "." not in device_class and NETWORK_ENTRY.fullmatch(str(entry)) is not None
-
-
-def network_of(device_class: str, status_data: JsonObject) -> str:
-    """Return the Network of a prepared device, or "". Its status data show that even after the Network's deletion."""
-    entry = text_at(status_data, "advertised", "attributes", "entry", "string")
-    return device_class if is_of_network(entry, device_class) else ""
 
 
 class NetworkState(StrEnum):

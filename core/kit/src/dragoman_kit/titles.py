@@ -10,18 +10,16 @@ import re
 from collections.abc import Callable, Iterable
 from typing import Final
 
-from dragoman_hookspecs import Allocation, Device
+from dragoman_hookspecs import Allocation
 from dragoman_kit import entries
-from dragoman_kit.networks import NETWORK_ENTRY, is_of_network
+from dragoman_kit.networks import NETWORK_ENTRY
 
 __all__ = [
     "OF_LIMIT",
     "device",
     "devices",
     "is_generated",
-    "network",
     "network_label",
-    "network_of",
     "of_allocation",
     "parent",
     "request",
@@ -36,20 +34,10 @@ def is_generated(device_name: str) -> bool:
     return NETWORK_ENTRY.match(device_name) is not None
 
 
-def network(entry: object, device_class: str) -> str:
-    """Return the Network of an allocated device with this attribute ``entry``, or ""."""
-    return device_class if is_of_network(entry, device_class) else ""
-
-
-def network_of(allocated: Device, device_class: str) -> str:
-    """Return the Network of an allocated device, or "". Several may share the device, so the class decides."""
-    return network(allocated.attributes.get(entries.ATTRIBUTE), device_class)
-
-
 def network_label(allocation: Allocation) -> str:
     """Return the label ``network`` of a device's metrics: its Network, or the name that its class reports, or ""."""
-    report_as = allocation.parameters.report_as
-    return network_of(allocation.device, allocation.device_class) or (report_as.name if report_as else "")
+    named = allocation.network or allocation.parameters.report_as
+    return named.name if named else ""
 
 
 def device(name: str, network_name: str = "") -> str:
@@ -60,20 +48,20 @@ def device(name: str, network_name: str = "") -> str:
 
 
 def devices(allocated: Iterable[tuple[str, str]]) -> str:
-    """Return one title for devices, each given by its name and its request's class, or "" for none.
+    """Return one title for devices, each given by its name and its Network's, or "" for none.
 
-    >>> devices([("eth2", "fast"), ("network-lan-0a63b750f8-mv", "lan"), ("eth1", "fast")])
+    >>> devices([("eth2", ""), ("network-lan-0a63b750f8-mv", "lan"), ("eth1", "")])
     'device eth1, eth2 and the device of network lan'
     """
     pairs = sorted(allocated)
     named = ", ".join(name for name, _ in pairs if not is_generated(name))
-    of_networks = (device(name, device_class) for name, device_class in pairs if is_generated(name))
+    of_networks = (device(name, network) for name, network in pairs if is_generated(name))
     return " and ".join(filter(None, (named and device(named), *of_networks)))
 
 
 def of_allocation(allocation: Allocation) -> str:
     """Return the title of an allocated device."""
-    return device(allocation.device.name, network_of(allocation.device, allocation.device_class))
+    return device(allocation.device.name, allocation.network.name if allocation.network else "")
 
 
 def parent(attribute: Callable[[str], str]) -> str:

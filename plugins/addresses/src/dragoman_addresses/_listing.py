@@ -25,7 +25,6 @@ from dragoman_kit.commands.reader import CompactReader
 from dragoman_kit.commands.terminal import printable, table
 from dragoman_kit.documents import to_yaml
 from dragoman_kit.json_access import objects_at, text_at
-from dragoman_kit.networks import network_of
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.spec import network_named
 
@@ -180,7 +179,7 @@ def _of_network(name: str | None, objects: Mapping[str, Sequence[JsonObject]]) -
         for claim in objects["ResourceClaim"]
         for driver in {text_at(entry, "driver") for entry in objects_at(claim, "status", "devices")}
         for device in reported_devices(claim, driver)
-        if network_of(device.device_class, device.data) == name
+        if device.network_name == name
     }
     if not (has_pool or links):
         return None

@@ -196,9 +196,9 @@ class Bridge(NetdevManager[BridgeSettings]):
             if refused := set(vlan_ids(wanted)).difference(vlan_ids(offered)):
                 has = f"VLANs {', '.join(map(str, offered))}" if offered else "no VLANs"
                 where = f"vlans of {device.attributes[entries.ATTRIBUTE]} in the bridge settings"
-                if network := titles.network_of(device, request.allocation.device_class):
-                    where = f"entry.vlans of network {network}"
-                title = titles.device(device.name, network)
+                if network := request.allocation.network:
+                    where = f"entry.vlans of network {network.name}"
+                title = titles.of_allocation(request.allocation)
                 faults.append(Fault(key, f"{title} offers {has}; to use {min(refused)}, add it to {where}"))
         return InvalidConfig(faults) if faults else None
 

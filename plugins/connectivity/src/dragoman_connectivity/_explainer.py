@@ -9,7 +9,6 @@ from collections.abc import Iterator
 from dragoman_connectivity._definition import class_name
 from dragoman_hookspecs import ExplainSubject, Fact
 from dragoman_kit.claims import reported_devices
-from dragoman_kit.networks import network_of
 
 
 def suggest_test(request: ExplainSubject) -> Iterator[Fact]:
@@ -24,7 +23,7 @@ def suggest_test(request: ExplainSubject) -> Iterator[Fact]:
     elif device:
         # ``report_as`` is the network's name. The class of a Multus definition is named after it.
         is_definition = device.device_class == class_name(device.report_as)
-        kind = "network" if network_of(device.device_class, device.data) else "deviceclass"
+        kind = "network" if device.network else "deviceclass"
         network = device.report_as if is_definition else f"{kind}/{device.device_class}"
         command = shlex.join(["dragoman", "connectivity", network])
         yield Fact(text=f"no packet was sent; '{command}' tests switches, gateway and MTU")

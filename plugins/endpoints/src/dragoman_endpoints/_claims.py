@@ -17,7 +17,6 @@ from dataclasses import dataclass
 from dragoman_hookspecs import JsonObject, merge_parameters, values
 from dragoman_kit.claims import ReportedDevice, reported_devices
 from dragoman_kit.json_access import objects_at
-from dragoman_kit.networks import network_of
 
 type Address = ipaddress.IPv4Address | ipaddress.IPv6Address
 
@@ -75,7 +74,7 @@ def _links(claim: JsonObject, device: ReportedDevice) -> list[Link]:
             definition=device.report_as,
             addresses=addresses,
             refused=refused,
-            of_network=bool(network_of(device.device_class, device.data)),
+            of_network=device.network is not None,
             device=device.name,
             is_lost=_is_lost(claim, device),
         )

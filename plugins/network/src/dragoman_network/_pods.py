@@ -10,8 +10,6 @@ from string import ascii_lowercase, digits
 from typing import Final
 
 from dragoman_hookspecs import ContainerVariables, Observation, ObservePod, PodEvent, Record, Variables, hookimpl
-from dragoman_kit import entries
-from dragoman_kit.networks import NETWORK_ENTRY
 
 _IN_VARIABLE: Final = {character: character.upper() for character in ascii_lowercase + digits} | {"-": "_"}
 """How a variable spells the characters that a Network's name can have."""
@@ -36,7 +34,7 @@ class PodAddresses:
     @hookimpl
     def observe_pod(self, request: ObservePod) -> Observation:
         """Return one event for all links of a new pod. Otherwise each upgrade would repeat it for all pods."""
-        links = sorted(_described(record) for record in request.records if _is_of_network(record))
+        links = sorted(_described(record) for record in request.records if record.allocation.network)
         if not (request.is_new and links):
             return Observation()
         return Observation(events=(PodEvent(reason="NetworkAttached", message="; ".join(links), warning=False),))
@@ -48,11 +46,6 @@ def _variable_part(interface: str) -> str:
     A small ``x`` occurs only before a character's code, so different interfaces never get the same variable.
     """
     return "".join(_IN_VARIABLE.get(character) or f"x{ord(character):02X}" for character in interface)
-
-
-def _is_of_network(record: Record) -> bool:
-    entry = record.allocation.device.attributes.get(entries.ATTRIBUTE)
-    return NETWORK_ENTRY.fullmatch(str(entry)) is not None
 
 
 def _described(record: Record) -> str:

@@ -2,7 +2,8 @@
 
 The Network ``lan`` yields the pool ``lan``, the class ``lan``, and for each parent a fragment such as
 ``network.lan.3f2a9c01d4``. Each has the label ``DRIVER_LABEL`` and the annotations
-``network.dragoman.dev/network: lan`` and ``dragoman.dev/origin: network lan``.
+``network.dragoman.dev/network: lan`` and ``dragoman.dev/origin: network lan``. The class also names the Network in a
+config entry, which reaches each allocation: see the kit's ``allocated_networks``.
 """
 
 import json
@@ -10,8 +11,8 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, rules
-from dragoman_kit import entries, generated, parameter_rules, schema
+from dragoman_hookspecs import AllocatedNetwork, Fault, InvalidConfig, JsonObject, Parameters, rules
+from dragoman_kit import allocated_networks, entries, generated, parameter_rules, schema
 from dragoman_kit.annotations import DRIVER_ANNOTATION
 from dragoman_kit.json_access import text_at
 from dragoman_kit.link_names import NUMBER, ONE_LINK_ANNOTATION
@@ -85,9 +86,11 @@ def translate(body: JsonObject, driver: str, *, may_share: bool = True) -> Trans
     least_mtu = [("parentMtu", spec.mtu)] if spec.mtu else []
     # A Network that shares the entry may ask for NICs that this one skips.
     unaddressed = {HOST_ADDRESS: ""} if _entries.skips_addressed_nics(links[0].spec) else {}
+    # The parameters stay the first entry, where controllers of 0.1.9 look for them.
+    record = allocated_networks.config_entry(AllocatedNetwork(name=name))
     class_spec = {
         "selectors": generated.selectors(offered, unaddressed, driver, at_least=least_mtu),
-        "config": [{"opaque": {"driver": driver, "parameters": parameters}}],
+        "config": [{"opaque": {"driver": driver, "parameters": parameters}}, record],
     }
     pool = _pool(name, spec, links)
     device_class = generated.device_class(name, class_spec)

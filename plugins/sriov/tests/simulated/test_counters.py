@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
-from dragoman_hookspecs import HeldDevice
+from dragoman_hookspecs import AllocatedNetwork, HeldDevice
 from dragoman_kit.hardware import VfCounters
 from dragoman_sriov import SriovSettings
 from dragoman_testkit.bench import context
@@ -25,8 +25,9 @@ def held(record, *pods):
 
 def test_one_request_to_the_pf_counts_each_vf_for_its_pod(node):
     alone, shared = (node.prepare(index, driver="vfio-pci") for index in (0, 1))
-    device = replace(alone.allocation.device, attributes={"entry": "network-sriov-0123456789"})
-    alone = replace(alone, allocation=replace(alone.allocation, device=device, device_class="lan"))
+    alone = replace(
+        alone, allocation=replace(alone.allocation, device_class="lan", network=AllocatedNetwork(name="lan"))
+    )
     node.card.set_counters(0, VfCounters(receive_bytes=100, transmit_bytes=7))
     node.card.set_counters(1, VfCounters(receive_bytes=200))
     before = node.card.listings

@@ -92,8 +92,7 @@ class Vlan(StackedManager[Iface]):
         """Require the parameter ``vlan`` for a shared device, and refuse a different one for any other."""
         device, requested_vlan = request.device, request.allocation.parameters.vlan
         device_vlan = device.attributes.get("vlan")
-        network = titles.network_of(device, request.allocation.device_class)
-        title = titles.device(device.name, network)
+        network, title = request.allocation.network, titles.of_allocation(request.allocation)
         if device_vlan is None and not requested_vlan:
             return InvalidConfig.at("vlan", f"is required, because {title} is shared")
         if device_vlan is not None and requested_vlan not in (None, device_vlan):

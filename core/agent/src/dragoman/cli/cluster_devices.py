@@ -142,9 +142,9 @@ def _allocation(
     in_pod = data.attachment.attached if data.attachment else None
     assigned = data.addresses.addresses if data.addresses else ()
     entry_name = data.attribute(ATTRIBUTE) or (device.entry if device else "")
-    network = "" if result.admin_access else titles.network(entry_name, result.device_class)
+    network = result.network(entry_name)
     return AllocationView(
-        network=network or text_at(data.config, "reportAs", "name"),
+        network=network.name if network else text_at(data.config, "reportAs", "name"),
         parent=titles.parent(data.attribute) or (device.parent if device else ""),
         addresses=in_pod.ips if in_pod else assigned,
         claim=claim.ref.path,

@@ -40,7 +40,7 @@ def _title(row: AllocationRow) -> str:
     match row.parameters:
         case {"reportAs": {"name": str(network)}} if row.interface:
             return f"{row.interface} of network {network}"
-    return f"{row.interface or row.key.device} of network {row.network}" if row.network else row.key.device
+    return f"{row.interface or row.key.device} of network {row.network_name}" if row.network else row.key.device
 
 
 def drift_place(row: AllocationRow) -> str:

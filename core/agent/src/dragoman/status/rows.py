@@ -74,7 +74,7 @@ def failures(ledger: Ledger, problems: Mapping[AllocationKey, str]) -> Iterator[
 
 def network_name(row: AllocationRow) -> str:
     """Return the device's Network, or the name under which its class reports it, or ""."""
-    return row.network or text_at(row.parameters, "reportAs", "name")
+    return row.network_name or text_at(row.parameters, "reportAs", "name")
 
 
 def _parent(device: Device) -> str:

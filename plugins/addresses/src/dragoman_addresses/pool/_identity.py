@@ -12,7 +12,7 @@ find the same reservation until the pod is edited.
 import hashlib
 import itertools
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from dragoman_addresses.pool import _daemon_sets, _matching
@@ -35,8 +35,8 @@ from dragoman_hookspecs import (
     merge_parameters,
     select_parameters,
 )
-from dragoman_kit import link_names
-from dragoman_kit.claims import claim_names
+from dragoman_kit import shared_links
+from dragoman_kit.claims import claim_names, classes_by_request, is_generated
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.pools.fixed import Slot
 
@@ -78,7 +78,7 @@ def identify(cluster: Cluster, pods: StartingPods, request: AssignAddresses, dri
 
     # A claim that the user has named is the owner itself. A generated claim gets a new name with each pod, so its
     # addresses last only if the pod belongs to a StatefulSet or DaemonSet.
-    if not _is_generated(claim):
+    if not is_generated(claim):
         return Identity(
             blank_reservation(driver, pool, namespace, Owner(kind="ResourceClaim", name=allocation.claim_name), device)
         )
@@ -123,7 +123,7 @@ def links_beside(cluster: Cluster, pod: JsonObject, device: str, known: JsonObje
             claims[name] = claim
 
     # The claims count in the order in which the pod lists them, and that for its limits last.
-    by_name_in_pod = {_pod_claim_name(pod, claim): claim for claim in claims.values() if _is_generated(claim)}
+    by_name_in_pod = {_pod_claim_name(pod, claim): claim for claim in claims.values() if is_generated(claim)}
     order = dict.fromkeys([*(entry["name"] for entry in objects_at(pod, "spec", "resourceClaims")), *by_name_in_pod])
     devices = [each for name in order if name in by_name_in_pod for each in _devices(by_name_in_pod[name], name)]
 
@@ -134,41 +134,36 @@ def links_beside(cluster: Cluster, pod: JsonObject, device: str, known: JsonObje
 
 def _devices(claim: JsonObject, name_in_pod: str) -> Iterator[_Device]:
     """Yield the devices of a claim, with the names that ``device_in_pod`` gives them."""
-    allocated = object_at(claim, "status", "allocation", "devices")
-    results = objects_at(allocated, "results")
+    allocated, classes = object_at(claim, "status", "allocation", "devices"), classes_by_request(claim)
+    config, results = objects_at(allocated, "config"), objects_at(allocated, "results")
+    links = [_requested_link(config, result, classes.get(result["request"], "")) for result in results]
+    joined = {request for requests in shared_links.joined_requests(links).values() for request in requests}
     if not name_in_pod:  # The scheduler sorts its requests as text, and not in the order of the containers.
         results = sorted(results, key=lambda result: _matching.natural(result["request"]))
 
-    shared_links = set()
-    for request, grouped in itertools.groupby(results, lambda result: result["request"].partition("/")[0]):
-        of_request = list(grouped)
+    for request, of_request in itertools.groupby(results, lambda result: result["request"].partition("/")[0]):
         for position, result in enumerate(of_request):
-            of_class, of_claim = select_parameters(allocated.get("config") or (), result["driver"], result["request"])
-            parameters = merge_parameters([*of_class, *of_claim])
-            source = text_at(parameters, "addressFrom", "pool"), text_at(parameters, "ipamClaim", "name")
-            device_class, interface = _class_of(claim, result["request"]), text_at(parameters, "podIfName")
-
-            # Containers that have the same limit on a shared parent get the link of the first one.
-            if not name_in_pod and result.get("shareID") and interface and link_names.NUMBER not in interface:
-                link = device_class, len(of_request), position
-                if link in shared_links:
-                    continue
-                shared_links.add(link)
-            if not result.get("adminAccess"):
+            if not (result.get("adminAccess") or result["request"] in joined):
+                parameters, device_class = _parameters(config, result), classes.get(result["request"], "")
+                source = text_at(parameters, "addressFrom", "pool"), text_at(parameters, "ipamClaim", "name")
                 yield _Device(f"{name_in_pod}/{request}/{position}", result["driver"], device_class, source)
 
 
-def _class_of(claim: JsonObject, request: str) -> str:
-    """Return the class of ``request`` or ``request/subrequest``."""
-    name, _, subrequest = request.partition("/")
-    entry = next((each for each in objects_at(claim, "spec", "devices", "requests") if each["name"] == name), {})
-    chosen = next((each for each in objects_at(entry, "firstAvailable") if each["name"] == subrequest), None)
-    # In the API version v1beta1, the request itself names the class.
-    return text_at(chosen or entry.get("exactly") or entry, "deviceClassName")
+def _requested_link(config: Sequence[JsonObject], result: JsonObject, device_class: str) -> shared_links.RequestedLink:
+    return shared_links.RequestedLink(
+        request=result["request"],
+        device_class=device_class,
+        # Without a record, the claim does not show whether a share of VFs is a Network's. For any other class, the
+        # agent refuses two links of one name before they get addresses.
+        is_of_network=True,
+        is_share=bool(result.get("shareID")),
+        pod_if_name=text_at(_parameters(config, result), "podIfName"),
+    )
 
 
-def _is_generated(claim: JsonObject) -> bool:
-    return bool(claim["metadata"].get("generateName")) or any(owner["kind"] == "Pod" for owner in owners(claim))
+def _parameters(config: Sequence[JsonObject], result: JsonObject) -> JsonObject:
+    of_class, of_claim = select_parameters(config, result["driver"], result["request"])
+    return merge_parameters([*of_class, *of_claim])
 
 
 def blank_reservation(driver: str, pool: str, namespace: str, owner: Owner, device: str) -> Reservation:

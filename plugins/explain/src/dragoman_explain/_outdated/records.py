@@ -10,9 +10,8 @@ from dataclasses import dataclass, replace
 from typing import Final, NamedTuple
 
 from dragoman_hookspecs import JsonObject, values
-from dragoman_kit.claims import ReportedDevice, StatusData, reported_devices
+from dragoman_kit.claims import ReportedDevice, StatusData, is_generated, reported_devices
 from dragoman_kit.json_access import object_at, objects_at, text_at
-from dragoman_kit.networks import network_of
 
 MALFORMED: Final = (KeyError, TypeError, ValueError, AttributeError)
 """What reading an object can raise: nothing validates parameters, status data or files."""
@@ -146,17 +145,16 @@ def pod_links(claim: JsonObject, driver: str) -> Iterator[PodLink]:
 
 def _link(claim: JsonObject, device: ReportedDevice, status: StatusData, pod: str, node: str) -> PodLink:
     data = device.data
-    own_network = network_of(device.device_class, data)
     # report_as is the network name that the class sets, such as a Multus definition's namespace/name.
-    network = own_network or device.report_as
+    network = device.network_name or device.report_as
     return PodLink(
         pod=pod,
         node=node,
         network=f"network {network}" if network else f"class {device.device_class}",
-        is_of_network=bool(own_network),
+        is_of_network=device.network is not None,
         created=str(claim["metadata"].get("creationTimestamp") or ""),
         claim=claim_key(claim),
-        has_named_claim=not _is_generated(claim),
+        has_named_claim=not is_generated(claim),
         device=device.name,
         device_class=device.device_class,
         request=device.request,
@@ -191,11 +189,6 @@ def _assignment(status: StatusData, data: JsonObject) -> Assignment:
         is_reserved="reservation" in answer.state,
         routes=answer.routes or (),
     )
-
-
-def _is_generated(claim: JsonObject) -> bool:
-    owner_kinds = {owner.get("kind") for owner in objects_at(claim, "metadata", "ownerReferences")}
-    return bool(text_at(claim, "metadata", "generateName")) or "Pod" in owner_kinds
 
 
 def _compared(parameters: JsonObject) -> JsonObject:

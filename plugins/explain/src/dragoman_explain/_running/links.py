@@ -22,7 +22,6 @@ from dragoman_explain._waiting.start_failures import is_failure
 from dragoman_hookspecs import JsonObject, values
 from dragoman_kit.claims import ReportedDevice, joined_requests, reported_devices
 from dragoman_kit.json_access import object_at, text_at
-from dragoman_kit.networks import network_of
 
 HEALTHY, UNHEALTHY, UNKNOWN = "healthy", "unhealthy", "unknown"
 
@@ -113,7 +112,7 @@ def _with_own_data(link: Link, device: ReportedDevice, of_claim: Sequence[Report
 
     return replace(
         link,
-        network=device.report_as or network_of(device.device_class, device.data),
+        network=device.report_as or device.network_name,
         manager=data.manager,
         parent=data.parent or data.host_link or "",
         vlan=data.vlan(parameters),

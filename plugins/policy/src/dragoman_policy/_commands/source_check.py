@@ -11,7 +11,6 @@ from dragoman_hookspecs import ExplainStatus, ExplainSubject, Fact, JsonObject, 
 from dragoman_kit.claims import ReportedDevice, reported_devices
 from dragoman_kit.commands.kinds import DEVICE_CLASSES, RESOURCE_CLAIMS
 from dragoman_kit.json_access import object_at, objects_at, text_at
-from dragoman_kit.networks import network_of
 from dragoman_kit.wording import some
 from dragoman_policy._source_check.parameters import TYPE
 
@@ -63,7 +62,7 @@ def unchecked_pods(request: ExplainStatus) -> Iterator[Problem]:
         for device in reported_devices(claim, request.driver):
             if device.device_class in demanding and not _was_demanded(device):
                 pods.update(_holders(claim))
-                network = network_of(device.device_class, device.data) or device.report_as
+                network = device.network_name or device.report_as
                 networks.add(f"network {network}" if network else f"class {device.device_class}")
 
     if pods:

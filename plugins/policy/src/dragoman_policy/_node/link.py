@@ -21,8 +21,6 @@ from logging import Logger
 from typing import NamedTuple
 
 from dragoman_hookspecs import Attachment, DeviceError, Record
-from dragoman_kit import entries
-from dragoman_kit.networks import is_of_network
 from dragoman_policy._grants import grants_of, selecting
 from dragoman_policy._names import is_class, networks_of
 from dragoman_policy._nftables import Nftables, Unsupported
@@ -47,7 +45,7 @@ def networks_of_record(record: Record) -> frozenset[str]:
     """Return the names by which a policy can refer to a device's network."""
     allocation = record.allocation
     report_as = allocation.parameters.report_as
-    of_network = is_of_network(allocation.device.attributes.get(entries.ATTRIBUTE), allocation.device_class)
+    of_network = allocation.network is not None
     return networks_of(allocation.device_class, report_as.name if report_as else "", is_of_network=of_network)
 
 

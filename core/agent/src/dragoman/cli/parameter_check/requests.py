@@ -16,7 +16,6 @@ from msgspec import structs
 
 from dragoman.cli.parameter_check.candidates import Candidates, Plugins, selection_of
 from dragoman.cli.parameter_check.parameters import best_kinds, request_errors
-from dragoman.model.allocations import shared_links
 from dragoman.model.claims import binding, unenforced
 from dragoman.model.claims.claim import OpaqueConfig, base_request
 from dragoman.model.claims.parameters import Kind, covers, key_of, merge
@@ -25,7 +24,7 @@ from dragoman_allocator.cel.reads import Selection
 from dragoman_allocator.objects import ClaimDevices, DeviceClass, DeviceSelector, DeviceSubRequest, ExactRequest
 from dragoman_hookspecs import ConfigWarning, Fault, JsonObject
 from dragoman_hookspecs.rules import INTERFACE_NAME_BYTES
-from dragoman_kit import link_names, titles
+from dragoman_kit import link_names, shared_links, titles
 from dragoman_kit.json_access import list_at
 from dragoman_kit.schema import below
 

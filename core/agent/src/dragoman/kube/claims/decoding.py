@@ -3,7 +3,7 @@
 The structs mirror the parts of the JSON that a driver reads. Each docstring names its place in the object.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 import msgspec
@@ -17,6 +17,8 @@ from dragoman.model.claims.claim import (
     OpaqueConfig,
     StatusEntry,
 )
+from dragoman_hookspecs import JsonObject
+from dragoman_kit import allocated_networks
 
 POD_CLAIM_NAME = "resource.kubernetes.io/pod-claim-name"
 """The annotation that gives a claim from a template its name in ``pod.spec.resourceClaims``.
@@ -142,12 +144,16 @@ def to_model(claim: ClaimObject) -> Claim:
     status, results = claim.status or Status(), claim.allocated()
     devices = (status.allocation.devices if status.allocation else None) or Devices()
     classes = (claim.spec or Spec()).classes()
+    config = devices.config or ()
+    records = msgspec.to_builtins(
+        [entry for entry in config if entry.opaque and entry.opaque.driver == allocated_networks.RECORD_DRIVER]
+    )
     return Claim(
         uid=claim.metadata.uid,
         namespace=claim.metadata.namespace,
         name=claim.metadata.name,
-        results=None if results is None else tuple(_result(result, classes) for result in results),
-        config=tuple(_config(entry, entry.opaque) for entry in devices.config or () if entry.opaque),
+        results=None if results is None else tuple(_result(result, classes, records) for result in results),
+        config=tuple(_config(entry, entry.opaque) for entry in config if entry.opaque),
         reserved_for=tuple(map(_consumer, status.reserved_for or ())),
         entries=tuple(map(_entry, status.devices or ())),
         pod_claim_name=(claim.metadata.annotations or {}).get(POD_CLAIM_NAME) or None,
@@ -156,7 +162,8 @@ def to_model(claim: ClaimObject) -> Claim:
     )
 
 
-def _result(result: Result, classes: Mapping[str, str]) -> AllocationResult:
+def _result(result: Result, classes: Mapping[str, str], records: Sequence[JsonObject]) -> AllocationResult:
+    device_class = classes.get(result.request, "")
     return AllocationResult(
         request=result.request,
         driver=result.driver,
@@ -165,7 +172,8 @@ def _result(result: Result, classes: Mapping[str, str]) -> AllocationResult:
         share_id=result.share_id or None,
         consumed_capacity={key: str(value) for key, value in (result.consumed_capacity or {}).items()},
         admin_access=bool(result.admin_access),
-        device_class=classes.get(result.request, ""),
+        device_class=device_class,
+        network_record=allocated_networks.recorded(records, result.request, device_class),
     )
 
 

@@ -6,6 +6,7 @@ the source of each part::
 
     manager: host-device                        # the row's fields: _ROW, _ROW_IF_SET, _ROW_IF_ANY
     config: {podIfName: net1}
+    podNetwork: {kind: ..., name: lan}          # row.network
     identity: "mac:02:00:00:00:00:01"           # row.device: _DEVICE, _UNPUBLISHED
     hostLink: eth1
     advertised: {attributes: {...}}             # row.device, as in its ResourceSlice: _ADVERTISED
@@ -37,8 +38,9 @@ from dragoman.model.allocations.records import AllocationKey, AllocationRow, Att
 from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman.model.claims.claim import AllocationResult, Claim
 from dragoman.model.slices.attribute_json import attribute_json, attribute_of_json
-from dragoman_hookspecs import Device, DragomanError, JsonObject, json_key
-from dragoman_kit.claims import StatusData
+from dragoman_hookspecs import AllocatedNetwork, Device, DragomanError, JsonObject, json_key
+from dragoman_kit.allocated_networks import pod_network
+from dragoman_kit.claims import StatusData, reported_network
 
 VERSION = StatusData.VERSION
 """``apiVersion`` of an entry."""
@@ -137,6 +139,8 @@ def encode(row: AllocationRow, attachment: AttachmentRow | None = None, boot_id:
     entry |= _if_set(_to_entry(row_document, _ROW_IF_ANY) | _to_entry(device_document, _UNPUBLISHED))
     advertised = _without_empty(_to_entry(device_document, _ADVERTISED))
     entry["advertised"] = _if_set({"attributes": attributes, **advertised})
+    if network := row.network:
+        entry["podNetwork"] = pod_network(network)
 
     # ``decode`` requires these two keys. The agent writes a claim's status only once all of its rows are prepared.
     if prepared := row_document["prepared"]:
@@ -199,6 +203,7 @@ def _decode(data: JsonObject, claim: Claim, result: AllocationResult, position: 
         consumed_capacity=result.consumed_capacity,
         admin_access=result.admin_access,
         device_class=result.device_class,
+        allocated_network=_network(data, result),
         reserved_for=() if is_reallocated else claim.reserved_for,
         pod_claim_name=claim.pod_claim_name,
         device=_device(data, device_name),
@@ -217,6 +222,12 @@ def _decode(data: JsonObject, claim: Claim, result: AllocationResult, position: 
         state=AttachmentState.ATTACHED,
     )
     return Envelope(row=row, attachment=attachment, boot_id=_checked(stored["bootID"], str), cut=cut)
+
+
+def _network(data: object, result: AllocationResult) -> AllocatedNetwork | None:
+    """Return the Network of the device that has this entry."""
+    status = None if result.admin_access else StatusData.decode(data)
+    return reported_network(status, result.device_class, result.network_record) if status else None
 
 
 def _key(data: JsonObject, claim: Claim, result: AllocationResult) -> AllocationKey:

@@ -51,6 +51,7 @@ def to_record(row: AllocationRow, attachment: AttachmentRow | None, kind: parame
             parameters=without_own_hops(merged),
             admin_access=row.admin_access,
             device_class=row.device_class,
+            network=row.network,
         ),
         plan=_copy(row.plan),
         prepared=replace(row.prepared, state=_copy(row.prepared.state)) if row.prepared else None,

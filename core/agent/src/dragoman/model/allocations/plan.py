@@ -9,13 +9,13 @@ A *result* is one entry of the claim's allocation: a device for one of its reque
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 
-from dragoman.model.allocations import shared_links
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims import binding, unenforced
 from dragoman.model.claims.claim import AllocationResult, Claim
 from dragoman.model.claims.parameters import Kind, covers, effective
 from dragoman_hookspecs import (
+    AllocatedNetwork,
     Allocation,
     Device,
     DragomanError,
@@ -27,7 +27,7 @@ from dragoman_hookspecs import (
     Parameters,
     rules,
 )
-from dragoman_kit import link_names, titles
+from dragoman_kit import entries, link_names, shared_links, titles
 
 
 class UnusableClaim(DragomanError):
@@ -108,6 +108,7 @@ class PlannedDevice:
             pod_claim_name=claim.pod_claim_name,
             plan=plan,
             device_class=self.allocation.device_class,
+            allocated_network=self.allocation.network,
             joined_requests=self.joined_requests,
         )
 
@@ -183,13 +184,25 @@ def plan_claim(
 
 def _without_joined(planned: Sequence[PlannedDevice]) -> list[PlannedDevice]:
     """Return one device for each link that several requests share."""
-    by_request = shared_links.joined_requests([entry.allocation for entry in planned])
+    by_request = shared_links.joined_requests([_requested_link(entry.allocation) for entry in planned])
     joined = {request for requests in by_request.values() for request in requests}
     return [
         replace(entry, joined_requests=by_request.get(entry.key.request, ()))
         for entry in planned
         if entry.key.request not in joined
     ]
+
+
+def _requested_link(allocation: Allocation) -> shared_links.RequestedLink:
+    is_new_link = allocation.device.effective_link_source is not LinkSource.NONE
+    name = allocation.parameters.pod_if_name if is_new_link else None
+    return shared_links.RequestedLink(
+        request=allocation.request,
+        device_class=allocation.device_class,
+        is_of_network=allocation.network is not None,
+        is_share=bool(allocation.share_id),
+        pod_if_name=name or "",
+    )
 
 
 def _check_classes(claim: Claim, planned: Sequence[PlannedDevice]) -> None:
@@ -234,7 +247,7 @@ def _find(claim: Claim, result: AllocationResult, pool: str, find: Callable[[str
         return known
 
     advice = "if it does not return, recreate the pod"
-    if result.pool == pool and titles.is_generated(result.device):
+    if result.pool == pool and result.network():
         raise UnusableClaim(
             f"{_result_title(result)}, allocated to {claim.ref}, has left this node: its parent is gone, the node's "
             f"labels have changed, or its device manager is not running; see 'dragoman status {pool}'; {advice}"
@@ -281,19 +294,24 @@ def _plan(
         parameters=parameters,
         admin_access=result.admin_access,
         device_class=result.device_class,
+        network=_network(result, known.device),
     )
     return PlannedDevice(
         key=key_of(claim, result), position=position, known=known, allocation=allocation, parameters_json=values
     )
 
 
+def _network(result: AllocationResult, device: Device) -> AllocatedNetwork | None:
+    return result.network(device.attributes.get(entries.ATTRIBUTE, ""))
+
+
 def _result_title(result: AllocationResult) -> str:
-    return titles.device(result.device, result.device_class if titles.is_generated(result.device) else "")
+    return titles.device(result.device, result.network_name)
 
 
 def _unfit_parameters(error: InvalidConfig, claim: Claim, result: AllocationResult, device: Device) -> UnusableClaim:
-    if titles.is_generated(result.device) or titles.network_of(device, result.device_class):
-        return UnusableClaim(f"network {result.device_class} cannot serve {claim.ref}: {error}")
+    if network := _network(result, device):
+        return UnusableClaim(f"network {network.name} cannot serve {claim.ref}: {error}")
     request = f"{titles.request(result.request, result.device_class)} of {claim.ref}"
     has_class_entry = any(entry.source == "FromClass" and covers(entry, result.request) for entry in claim.config)
     if result.device_class and has_class_entry:

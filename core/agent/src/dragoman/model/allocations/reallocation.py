@@ -77,8 +77,8 @@ def difference(claim: Claim, rows: Sequence[AllocationRow]) -> str:
     joined = joined_requests(rows)
     results = [result for result in claim.results_of(driver) if result.request not in joined]
     if len(results) != len(rows) or not all(results_of(claim, rows)):
-        now = titles.devices((result.device, result.device_class) for result in results) or "no device"
-        before = titles.devices((row.key.device, row.device_class) for row in rows)
+        now = titles.devices((result.device, result.network_name) for result in results) or "no device"
+        before = titles.devices((row.key.device, row.network_name) for row in rows)
         if now == before and {result.device for result in results} != {row.key.device for row in rows}:
             return f"it was prepared with an earlier version of {before}"
         return f"it has {now} now, but was prepared with {before}" + (" for other requests" if now == before else "")

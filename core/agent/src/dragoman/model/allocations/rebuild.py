@@ -76,7 +76,7 @@ def rebuild_claim(claim: Claim, node: Node) -> RebuiltClaim:
             continue
         entry = _entry(claim, result)
         if entry is None:
-            title = titles.devices([(result.device, result.device_class)])
+            title = titles.devices([(result.device, result.network_name)])
             problems.append(f"{title} of {claim.ref} has no status entry that records how it was prepared")
             continue
         try:

@@ -14,6 +14,7 @@ from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman.model.claims.claim import ClaimRef, Consumer, base_request
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman_hookspecs import (
+    AllocatedNetwork,
     AssignedAddresses,
     Attached,
     Device,
@@ -26,7 +27,7 @@ from dragoman_hookspecs import (
     Safeguards,
     Target,
 )
-from dragoman_kit import titles
+from dragoman_kit import allocated_networks, entries, titles
 
 NOT_RECOVERED = "its manager has not recovered it since the node or the agent started"
 """The failure of a row whose state may be that of an earlier boot."""
@@ -96,6 +97,8 @@ class AllocationRow:
     """Why the device is lost or, in a FREEING row, why it is not free yet."""
     device_class: str = ""
     """The name of the request's DeviceClass. It is "" in rows that release 0.1.1 or an earlier one has written."""
+    allocated_network: AllocatedNetwork | None = None
+    """The Network as it was found at prepare. Read ``network``: release 0.1.9 drops this field when it writes a row."""
     safeguards: Safeguards | None = None
     """Set for the link of a Network, unless release 0.1.8 has prepared it."""
     conflicts: Mapping[str, str] = field(default_factory=dict)
@@ -112,22 +115,30 @@ class AllocationRow:
     lost_from: FormerAttachment | None = None
     """The last sandbox that the device has left while that sandbox was running. See ``reconcile.returning``."""
     joined_requests: tuple[str, ...] = ()
-    """The claim's other requests that get this link, and have no row. See ``shared_links``."""
+    """The claim's other requests that get this link, and have no row. See the kit's ``shared_links``."""
 
     @property
-    def network(self) -> str:
-        """The Network that the device was allocated for, or ""."""
-        return "" if self.admin_access else titles.network_of(self.device, self.device_class)
+    def network(self) -> AllocatedNetwork | None:
+        """The Network that the device was allocated for."""
+        if self.allocated_network or self.admin_access:
+            return self.allocated_network
+        entry = self.device.attributes.get(entries.ATTRIBUTE, "")
+        return allocated_networks.network_of(self.device_class, None, entry=entry)
+
+    @property
+    def network_name(self) -> str:
+        """The name of that Network, or ""."""
+        return network.name if (network := self.network) else ""
 
     @property
     def title(self) -> str:
         """What messages call the device."""
-        return titles.device(self.key.device, self.network)
+        return titles.device(self.key.device, self.network_name)
 
     @property
     def short_title(self) -> str:
         """What lists call the device."""
-        return f"network {self.network}" if self.network else self.key.device
+        return f"network {self.network_name}" if self.network else self.key.device
 
     @property
     def request_title(self) -> str:

@@ -6,8 +6,7 @@ the links that cannot apply them, and keep a pod waiting with a taken address.
 
 from dragoman.model.allocations.records import AllocationRow
 from dragoman_hookspecs import Parameters, Safeguards
-from dragoman_kit import entries, parameter_rules
-from dragoman_kit.networks import is_of_network
+from dragoman_kit import parameter_rules
 
 
 def safeguards_of(row: AllocationRow, parameters: Parameters) -> Safeguards | None:
@@ -15,8 +14,7 @@ def safeguards_of(row: AllocationRow, parameters: Parameters) -> Safeguards | No
 
     A device of a hand-written class or a Multus definition has none.
     """
-    entry = row.device.attributes.get(entries.ATTRIBUTE)
-    if not is_of_network(entry, row.device_class):
+    if row.network is None:
         return None
 
     is_turned_off = row.parameters.get("detectConflicts") is False or bool(row.addresses and row.addresses.skips_probe)

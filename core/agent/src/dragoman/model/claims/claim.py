@@ -5,6 +5,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from dragoman.model.spelling import near_miss
+from dragoman_hookspecs import AllocatedNetwork
+from dragoman_kit import allocated_networks
 from dragoman_kit.claims import StatusData
 
 
@@ -42,6 +44,21 @@ class AllocationResult:
     consumed_capacity: Mapping[str, str] = field(default_factory=dict)
     admin_access: bool = False
     device_class: str = ""
+    network_record: AllocatedNetwork | None = None
+    """The Network that the class names in the allocation. See the kit's ``allocated_networks``."""
+
+    def network(self, entry: object = None) -> AllocatedNetwork | None:
+        """Return the Network that it is allocated for. ``entry`` is that attribute of the device, if it is known."""
+        if self.admin_access:
+            return None
+        return allocated_networks.network_of(
+            self.device_class, self.network_record, entry=entry, device_name=self.device
+        )
+
+    @property
+    def network_name(self) -> str:
+        """For messages: the name of its Network as far as the claim shows it, or ""."""
+        return network.name if (network := self.network()) else ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

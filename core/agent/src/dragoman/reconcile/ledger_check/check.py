@@ -213,7 +213,7 @@ class LedgerCheck:
         links = (result for result in on_node if not (result.admin_access or result.request in joined))
         recorded = {row.key.device for row in rows}
         if missing := titles.devices(
-            {(link.device, link.device_class) for link in links if link.device not in recorded}
+            {(link.device, link.network_name) for link in links if link.device not in recorded}
         ):
             for sandbox in self._rows.sandboxes_of(claim):
                 self._unrecorded[sandbox.id] = sandbox
