@@ -148,6 +148,10 @@ rules:
   - apiGroups: [networking.k8s.io]
     resources: [servicecidrs]
     verbs: [list, watch]
+  # Keep pods from the addresses of LoadBalancer Services.
+  - apiGroups: [""]
+    resources: [services]
+    verbs: [list, watch]
   - apiGroups: [resource.k8s.io]
     resources: [deviceclasses]
     verbs: [get, list, watch, create, update, delete]

@@ -1,5 +1,8 @@
 """Objects that the tests of address pools share."""
 
+from dragoman_kit.annotations import PoolRecord, with_record
+from dragoman_kit.pools import ipset
+
 OUT_OF_SERVICE = "node.kubernetes.io/out-of-service"
 NODES = "/api/v1/nodes"
 
@@ -50,4 +53,20 @@ def claim(pod, address, *, pool="", network="", parent="eth1", attached=True, al
             "reservedFor": [{"resource": "pods", "name": pod, "uid": f"uid-{pod}"}],
             "devices": [entry],
         },
+    }
+
+
+def with_service_addresses(pool, *spans):
+    """Return the pool as the controller of Networks marks it, if LoadBalancer Services have these addresses."""
+    return with_record(pool, PoolRecord(service_addresses=ipset.IpSet(map(ipset.parse, spans))))
+
+
+def load_balancer(name, *addresses):
+    """Return a Service whose load balancer has these addresses."""
+    return {
+        "apiVersion": "v1",
+        "kind": "Service",
+        "metadata": {"name": name, "namespace": "default"},
+        "spec": {"type": "LoadBalancer", "ports": [{"port": 443}]},
+        "status": {"loadBalancer": {"ingress": [{"ip": address} for address in addresses]}},
     }

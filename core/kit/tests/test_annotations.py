@@ -12,7 +12,7 @@ from dragoman_kit.annotations import (
     ServedClass,
     with_record,
 )
-from dragoman_kit.annotations._record import with_retired
+from dragoman_kit.annotations._record import with_fields_of, with_retired
 from dragoman_kit.labels import LabelRequirement, LabelSelector
 from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.pools import ipset
@@ -102,6 +102,13 @@ def test_unknown_fields_are_ignored_and_are_not_written_again():
     assert PoolAnnotations(pool).record == OF_SERVICES
     assert FragmentAnnotations(pool).record == FragmentRecord()
     assert "later" not in with_record(pool, OF_SERVICES)["metadata"]["annotations"][RECORD]
+
+
+def test_the_fields_of_a_wanted_record_join_those_of_the_stored_one():
+    merged = with_fields_of(recorded(a=1, b=1), recorded(b=2))
+
+    assert json.loads(merged["metadata"]["annotations"][RECORD]) == {"retired": "", "a": 1, "b": 2}
+    assert with_fields_of(merged, annotated({})) == merged
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ from click.testing import CliRunner
 
 from dragoman_addresses._command import command
 from dragoman_hookspecs import ApiRefused, DragomanError
-from tests.objects.addresses import address_pool, claim
+from tests.objects.addresses import address_pool, claim, with_service_addresses
 
 NODE = {"kind": "Node", "metadata": {"name": "a"}, "status": {"addresses": [{"address": "10.0.0.1"}, {"address": "a"}]}}
 CLAIMS = [
@@ -63,6 +63,17 @@ def test_the_table_lists_every_address_in_order():
 )
 def test_it_selects(arguments, holders):
     assert [row["pod"] or row["node"] for row in json.loads(run("-o", "json", *arguments.split()).stdout)] == holders
+
+
+def test_the_addresses_of_services_are_listed_on_request_and_are_no_duplicates():
+    pool = with_service_addresses(address_pool("lan", "192.0.2.0/24"), "192.0.2.10-192.0.2.12")
+
+    def rows(*arguments):
+        listed = json.loads(run("-o", "json", *arguments, dump=json.dumps([pool, CLAIMS[1]])).stdout)
+        return {(row["address"], row["source"], row["state"]) for row in listed}
+
+    assert rows() == {("192.0.2.10", "pool", "InUse")}
+    assert rows("192.0.2.0-192.0.2.11") - rows() == {(f"192.0.2.{host}", "service", "InUse") for host in (10, 11)}
 
 
 def test_a_gateway_is_named_as_such():

@@ -27,6 +27,12 @@ def test_by_default_the_controller_serves_networks_and_all_its_writes_of_their_k
     assert list(conditions(found)) == ["is-the-controller"]
 
 
+def test_networks_have_their_own_right_to_services():
+    without_endpoints = {"plugins.endpoints.enabled": False}
+    assert "services" in resources(render(without_endpoints))
+    assert "services" not in resources(render(without_endpoints | {"plugins.network.enabled": False}))
+
+
 def test_a_disabled_plugin_has_no_rights():
     found = render({"plugins.network.enabled": False})
     assert not {"networks/status", "configfragments"} & resources(found)  # the policy controller reads Networks

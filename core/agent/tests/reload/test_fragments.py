@@ -123,6 +123,12 @@ def test_a_manager_that_is_disabled_or_misconfigured_gets_nothing(section):
     assert (names(result, "ipvlan"), left_out(result)) == (["blue"], {})
 
 
+def test_a_record_is_no_part_of_what_the_agent_reloads_and_saves():
+    plain = body("a", entry("a"))
+    annotations = {"dragoman.dev/retired": "", "dragoman.dev/record": '{"retired":"","later":1}'}
+    assert essentials(plain | {"metadata": plain["metadata"] | {"annotations": annotations}}) == essentials(plain)
+
+
 def test_the_saved_copy_has_the_fragments_in_order_and_a_damaged_one_none(tmp_path):
     saved.write(tmp_path, [parse(essentials(body(name, entry(name))), INSTALLED) for name in "ba"])
     assert [each.entries[0].name for each in saved.read(tmp_path, INSTALLED)] == ["b", "a"]

@@ -6,6 +6,7 @@ AddressReservation has it, for a pod that may be recreated. A pool's *fixed* add
 the name of their pool's network, and ``on_network(address, "")`` is the bare IP address.
 """
 
+import itertools
 import json
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -26,6 +27,7 @@ from dragoman_kit.commands.terminal import printable, table
 from dragoman_kit.documents import to_yaml
 from dragoman_kit.json_access import objects_at, text_at
 from dragoman_kit.pools import ipset
+from dragoman_kit.pools.ipset import IpSet
 from dragoman_kit.pools.spec import network_named
 
 
@@ -57,6 +59,13 @@ def _fixed(pool: Pool) -> Iterator[Usage]:
                 yield Usage(address=address, source="pool", pool=pool.name, namespace=spec.namespace, node="", pod=pod)
 
 
+def _of_services(pool: Pool, wanted: range) -> Iterator[Usage]:
+    """Yield those of the wanted addresses that the pool skips because LoadBalancer Services have them."""
+    found = pool.service_addresses & IpSet([wanted]).on_network(pool.network)
+    for address in itertools.islice(itertools.chain(*found.intervals), _MOST_OF_SERVICES):
+        yield Usage(address=address, source="service", pool=pool.name)
+
+
 _READERS: dict[str, Callable[[JsonObject], object]] = {
     "ResourceClaim": usages,
     "AddressPool": StoredPool.of,
@@ -66,6 +75,8 @@ _READERS: dict[str, Callable[[JsonObject], object]] = {
 """The function that parses each kind. ``_checked`` calls it only to find out whether an object is malformed."""
 _KINDS = tuple(_READERS)
 _WIDE_ONLY = ("claim", "link")
+_MOST_OF_SERVICES = 65536
+"""Limits the rows for a record that was edited to name a whole IPv6 subnet."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -151,10 +162,11 @@ def report(query: Query, connect: Connect) -> Report:
         states[duplicate.usage] = "Duplicate"
 
     candidates = held + kept + fixed
-    # The nodes' own addresses are listed only if the user asks for an address or a subnet.
+    # The addresses of nodes and Services are listed only if the user asks for an address or a subnet.
     if query.address:
         for name, addresses in nodes.items():
             candidates += (Usage(address=address, source="node", node=name) for address in addresses)
+        candidates += (usage for pool in pools.values() for usage in _of_services(pool, query.address))
 
     if of_network is not None:
         candidates = list(filter(of_network, candidates))

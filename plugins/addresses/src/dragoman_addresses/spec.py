@@ -69,6 +69,8 @@ class Pool:
     """Whether the controller reports that few addresses are outside the nodes' blocks."""
     reserved: tuple[int, ...] = ()
     """The addresses that the controller has found in use although they do not come from a pool on this network."""
+    service_addresses: IpSet = field(default_factory=IpSet)
+    """Those of LoadBalancer Services. They are never drawn, but a pod may ask for one, or keep its stable one."""
     links: frozenset[tuple[str, int]] = frozenset()
     """The parents and VLANs on which the controller has last seen its pods."""
     declared_link: tuple[str, int] | None = None
@@ -255,6 +257,7 @@ def read_pool(body: JsonObject) -> Pool:
         pool,
         low=low,
         reserved=reserved,
+        service_addresses=annotations.record.service_addresses.on_network(pool.network),
         links=frozenset((link["parent"], link.get("vlan", 0)) for link in objects_at(status, "links")),
         declared_link=annotations.link,
         renamed=renamed,

@@ -61,8 +61,13 @@ def with_record(body: JsonObject, record: FragmentRecord | PoolRecord) -> JsonOb
 
 def with_retired(body: JsonObject, *, is_retired: bool) -> JsonObject:
     """Return a copy of a pool that is retired or in use. Its record stays, unless that was stale."""
-    fields = _fields(text_at(body, "metadata", "annotations", RECORD_ANNOTATION), _retired(body))
-    return _with_fields(annotated(body, RETIRED_ANNOTATION, "true" if is_retired else ""), fields)
+    return _with_fields(annotated(body, RETIRED_ANNOTATION, "true" if is_retired else ""), _fields_of(body))
+
+
+def with_fields_of(body: JsonObject, source: JsonObject) -> JsonObject:
+    """Return an object whose record also has the fields that are set in the record of ``source``."""
+    added = _fields_of(source)
+    return _with_fields(body, _fields_of(body) | added) if added else body
 
 
 def _with_fields(body: JsonObject, fields: JsonObject) -> JsonObject:
@@ -77,6 +82,10 @@ def _with_fields(body: JsonObject, fields: JsonObject) -> JsonObject:
 def _retired(body: JsonObject) -> str | None:
     value = object_at(body, "metadata", "annotations").get(RETIRED_ANNOTATION)
     return value if isinstance(value, str) else None
+
+
+def _fields_of(body: JsonObject) -> JsonObject:
+    return _fields(text_at(body, "metadata", "annotations", RECORD_ANNOTATION), _retired(body))
 
 
 def _fields(text: str, retired: str | None) -> JsonObject:
@@ -100,8 +109,7 @@ def _decode(text: str, retired: str | None, record_type: type[msgspec.Struct]) -
 
 def _spans(addresses: IpSet) -> list[str]:
     """Encode addresses as in ``["192.0.2.7", "192.0.2.10-192.0.2.19"]``."""
-    ends = (dict.fromkeys((span.start, span.stop - 1)) for span in addresses.intervals)
-    return ["-".join(str(ipset.ip(address)) for address in of_span) for of_span in ends]
+    return [ipset.span_text(span) for span in addresses.intervals]
 
 
 def _addresses(_type: type, spans: object) -> IpSet:

@@ -11,10 +11,10 @@ from typing import Protocol
 
 from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, api_path
 from dragoman_kit.annotations import PoolAnnotations
-from dragoman_kit.annotations._record import with_retired
+from dragoman_kit.annotations._record import RECORD_ANNOTATION, with_fields_of, with_retired
 from dragoman_kit.controllers._kept_fragments import KeptFragments
 from dragoman_kit.controllers._repair_limiter import DRY_RUN
-from dragoman_kit.generated import COLLECTIONS, annotated, annotation, with_digest
+from dragoman_kit.generated import COLLECTIONS, RETIRED_ANNOTATION, annotated, annotation, with_digest
 
 type _Objects = Mapping[tuple[str, str], JsonObject]
 """By kind and name."""
@@ -44,6 +44,7 @@ class GeneratedObjects[K: Hashable]:
     object that has a wanted name may be overwritten. ``kept_annotation`` is the key that marks an outdated object.
     ``class_replaced(old, new)`` is called after a class was updated, or with None after it was deleted.
     ``users(key, fragment)`` returns those of the claims that may have a device of the fragment; by default all.
+    ``before_write(body)`` returns an object as it is to be created or updated. What it adds causes no write by itself.
     """
 
     def __init__(
@@ -56,6 +57,7 @@ class GeneratedObjects[K: Hashable]:
         grace_seconds: float,
         class_replaced: Callable[[JsonObject, JsonObject | None], object] = lambda *_: None,
         users: Callable[[K, JsonObject], Sequence[_Claim]] | None = None,
+        before_write: Callable[[JsonObject], JsonObject] = lambda body: body,
     ) -> None:
         self._cluster = cluster
         self._claims = claims
@@ -64,6 +66,7 @@ class GeneratedObjects[K: Hashable]:
         self._kept_annotation = kept_annotation
         self._grace_seconds = grace_seconds
         self._class_replaced = class_replaced
+        self._before_write = before_write
         self._kept_fragments = KeptFragments(cluster)
         self._outdated: dict[K, dict[str, float]] = {}
         """For each network: when each of its objects, by UID, was first seen to be outdated."""
@@ -83,7 +86,7 @@ class GeneratedObjects[K: Hashable]:
     def write(self, wanted: _Objects, stored: _Objects, *, delay_classes: bool = False) -> None:
         """Create or update the wanted objects, in their order. Raises ``NameTaken`` and ``ApiRefused``.
 
-        A wanted annotation with an empty value is removed.
+        A wanted annotation with an empty value is removed. The fields of a wanted record are added to the stored one.
         """
         for key, body in wanted.items():
             # Until the class changes, new pods get the old device, and so must get the old addresses.
@@ -145,7 +148,7 @@ class GeneratedObjects[K: Hashable]:
         path = api_path(collection, body["metadata"]["name"])
         if stored is None:
             try:
-                return self._cluster.create(collection + query, self._repaired(body, body))
+                return self._cluster.create(collection + query, self._before_write(self._repaired(body, body)))
             except ApiRefused as error:
                 if error.status != HTTPStatus.CONFLICT:
                     raise
@@ -158,7 +161,7 @@ class GeneratedObjects[K: Hashable]:
         repaired = self._repaired(stored, body)
         if repaired == stored:
             return stored
-        written = self._cluster.update(path + query, body | repaired)
+        written = self._cluster.update(path + query, self._before_write(body | repaired))
         if body["kind"] == "DeviceClass" and not dry_run:
             self._class_replaced(stored, body)
         return written
@@ -170,10 +173,12 @@ class GeneratedObjects[K: Hashable]:
         metadata = stored["metadata"]
         wanted = with_digest(wanted) if wanted["kind"] == "AddressPool" else wanted
         own = {self._kept_annotation: ""} | wanted["metadata"]["annotations"]
+        own = {key: value for key, value in own.items() if key not in (RECORD_ANNOTATION, RETIRED_ANNOTATION)}
         annotations = (metadata.get("annotations") or {}) | own
         annotations = {key: value for key, value in annotations.items() if value or key not in own}
         labels = (metadata.get("labels") or {}) | wanted["metadata"]["labels"]
-        return stored | {"metadata": metadata | {"labels": labels, "annotations": annotations}, "spec": wanted["spec"]}
+        metadata = metadata | {"labels": labels, "annotations": annotations}
+        return with_fields_of(stored | {"metadata": metadata, "spec": wanted["spec"]}, wanted)
 
     def _keep_for_claims_or_delete(self, key: K, body: JsonObject, *, kind: str, path: str) -> None:
         """Delete an outdated fragment or pool, unless claims up to its cutoff are left. Then mark it as kept."""

@@ -28,6 +28,7 @@ __all__ = [
     "overlap",
     "parse",
     "prefix_length",
+    "span_text",
 ]
 
 _IPV4 = 1 << 129
@@ -105,6 +106,12 @@ def cidr(subnet: range) -> str:
     return f"{ip(subnet.start)}/{prefix_length(subnet)}{_suffix(subnet.start)}"
 
 
+def span_text(span: range) -> str:
+    """Format an interval as one address or as ``FIRST-LAST``, without its network."""
+    first, last = ip(span.start), ip(span.stop - 1)
+    return str(first) if first == last else f"{first}-{last}"
+
+
 def _suffix(address: int) -> str:
     return f"@{network_name(address)}" if address >= _NETWORK else ""
 
@@ -166,6 +173,10 @@ class IpSet:
         """Return the addresses that are also in ``outer``."""
         touching = self._touching(outer)
         return IpSet(range(max(part.start, outer.start), min(part.stop, outer.stop)) for part in touching)
+
+    def on_network(self, network: str) -> IpSet:
+        """Return the same IP addresses on another network."""
+        return IpSet(range(on_network(each[0], network), on_network(each[-1], network) + 1) for each in self.intervals)
 
     def nth(self, index: int) -> int:
         """Return the address at a position, counted from 0. Raises ``IndexError``."""

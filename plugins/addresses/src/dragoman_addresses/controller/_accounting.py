@@ -22,6 +22,7 @@ from dragoman_addresses.controller._whereabouts import IpPoolCache
 from dragoman_addresses.controller.status import Counts, is_low, links_status, pool_status, unlisted
 from dragoman_addresses.spec import API_VERSION, POOLS, Pool, RefusedPool, StoredPool, compare_pools
 from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, Problem, api_path
+from dragoman_kit.annotations import PoolAnnotations
 from dragoman_kit.controllers import RepairLimiter, WorkQueue
 from dragoman_kit.timestamps import format_time
 
@@ -81,10 +82,8 @@ class Accounting:
         # Ignore the echo of a status that was written here. Each count compares all pools, so recounting after every
         # write would make the cost quadratic.
         _, written_status = self._statuses.get(name, (None, None))
-        if old and new:
-            has_same_spec = old.body.get("spec") == new.body.get("spec") and _is_retired(old) == _is_retired(new)
-            if has_same_spec and new.body.get("status", {}) == written_status:
-                return
+        if old and new and _counted_parts(old) == _counted_parts(new) and new.body.get("status", {}) == written_status:
+            return
         self._count_soon()
 
     def _count(self, _key: str) -> None:
@@ -160,8 +159,10 @@ class Accounting:
                 raise
 
 
-def _is_retired(record: PoolRecord) -> bool:
-    return isinstance(record.stored.pool, Pool) and record.stored.pool.retired
+def _counted_parts(record: PoolRecord) -> tuple[object, ...]:
+    """Return the parts of an AddressPool on which its status depends."""
+    annotations = PoolAnnotations(record.body)
+    return record.body.get("spec"), annotations.is_retired, annotations.record.service_addresses
 
 
 def _other_gateways(pool: Pool) -> Iterator[int]:

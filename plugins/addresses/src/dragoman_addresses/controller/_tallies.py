@@ -6,6 +6,7 @@ integer of ``ipset``.
 
 An address is *reserved* if a host, or a claim with another source of addresses, already uses it. An address is
 *unclaimed* if it is neither reserved nor in a *block*, the part of a pool that a node has claimed.
+The addresses of LoadBalancer Services count like reserved ones, but are not listed, since a pod may ask for one.
 
 A pool may share its ranges with the IPAM plugin whereabouts, which lists the addresses in use in IPPool objects.
 """
@@ -41,7 +42,7 @@ class Part:
 
 @dataclass(slots=True)
 class Tally:
-    """A pool, and its parts by segment key. A segment has no part if all its addresses are unclaimed and free."""
+    """A pool, and its parts by segment key. A segment needs no part if nothing but Services has its addresses."""
 
     pool: Pool
     parts: dict[int, Part] = field(default_factory=dict)
@@ -49,10 +50,12 @@ class Tally:
     def counts(self) -> dict[int, Counts]:
         """Return the sums by IP family."""
         sums = {}
+        with_parts = IpSet(range(key, key + SEGMENT) for key in self.parts).on_network(self.pool.network)
+        of_services = self.pool.service_addresses - with_parts
         for family, usable in self.pool.usable.items():
             counted = [part.counts for key, part in self.parts.items() if ipset.family(key) == family]
-            # The addresses of segments without a part are all free and unclaimed.
-            untouched = usable.size - sum(counts.size for counts in counted)
+            # The addresses of segments without a part are all free and unclaimed, unless Services have them.
+            untouched = usable.size - sum(counts.size for counts in counted) - (usable & of_services).size
             sums[family] = Counts(
                 size=usable.size,
                 used=sum(counts.used for counts in counted),
@@ -124,7 +127,8 @@ def _counts_alike(old: Pool, new: Pool | None) -> bool:
     """
     if new is None or old.whereabouts != new.whereabouts or old.subnets != new.subnets:
         return False
-    return (old.usable, old.fixed_addresses) == (new.usable, new.fixed_addresses)
+    has_same_services = old.service_addresses == new.service_addresses
+    return has_same_services and (old.usable, old.fixed_addresses) == (new.usable, new.fixed_addresses)
 
 
 def _keys_within(pool: Pool, keys: IpSet) -> set[int]:
@@ -160,7 +164,8 @@ def _recount(tally: Tally, key: int, segment: Segment, occupancy: Occupancy, ip_
 
     reserved = segment.conflicts.reserved(pool, stable=occupancy.kept)
     pool_in_segment = replace(pool, usable={family: usable})
-    by_family = occupancy.counts(pool_in_segment, IpSet.of(reserved), foreign=IpSet.of(of_whereabouts).intervals)
+    skipped = IpSet((*IpSet.of(reserved).intervals, *pool.service_addresses.within(span).intervals))
+    by_family = occupancy.counts(pool_in_segment, skipped, foreign=IpSet.of(of_whereabouts).intervals)
     counts = by_family[family]
     is_untouched = counts.free == counts.size and counts.unclaimed == counts.size
     links = frozenset((use.link.parent, use.link.vlan) for use in segment.usages if use.pool == pool.name and use.link)

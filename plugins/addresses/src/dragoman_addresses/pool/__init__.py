@@ -11,5 +11,5 @@ recreates a deleted block whose addresses are in use. The controller frees the b
 
 A pool also skips addresses that are taken in other ways (``_known``). A node knows its own links' and claims' addresses
 and gateways at once. It learns those of other nodes, and other pools' gateways, from the pool's status, so only while
-the controller runs.
+the controller runs. The addresses of LoadBalancer Services are in the record of a Network's pool.
 """

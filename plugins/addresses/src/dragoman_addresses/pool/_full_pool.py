@@ -25,6 +25,7 @@ class _Count(NamedTuple):
     """The addresses of one IP family of a pool, by what has them."""
 
     of_nodes: int
+    of_services: int
     held: int
     """Stable addresses of this pool that a pod has."""
     kept: int
@@ -82,9 +83,11 @@ class FullPools:
         foreign = sorted(name for name in stable.values() if name not in own)
         sample = (read_reservation(self._cluster, name) for name in foreign[:_RESERVATIONS_READ])
 
-        unreserved = usable - IpSet.of(stable)
+        of_services = (usable - IpSet.of(stable)) & pool.service_addresses
+        unreserved = usable - IpSet.of(stable) - of_services
         return _Count(
             of_nodes=(unreserved & IpSet(of_nodes)).size,
+            of_services=of_services.size,
             held=held,
             kept=len(stable) - held - len(foreign),
             foreign=len(foreign),
@@ -99,6 +102,7 @@ def _parts(count: _Count) -> str:
         (count.of_nodes, "by pods or their nodes' blocks"),
         (count.held, "by pods with stable addresses"),
         (count.kept, "by reservations for pods that are not running"),
+        (count.of_services, "by LoadBalancer Services"),
         (count.rest, "by hosts, gateways, or pods with addresses from elsewhere"),
         (count.foreign, f"by reservations of other pools{example}"),
     )

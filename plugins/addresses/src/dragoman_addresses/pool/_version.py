@@ -8,7 +8,6 @@ from dragoman_addresses.spec import Pool, StoredPool
 from dragoman_hookspecs import AssignAddresses, AssignedAddresses, DeviceError, JsonObject
 from dragoman_kit import entries
 from dragoman_kit.json_access import objects_at
-from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
 from dragoman_kit.pools.versions import class_digest
 
@@ -48,7 +47,7 @@ def check_retired(request: AssignAddresses, pool: Pool, all_pools: Callable[[], 
 def _bare_addresses(pool: Pool) -> IpSet:
     """Return the pool's usable and fixed addresses without the name of its network."""
     spans = (span for addresses in (*pool.usable.values(), pool.fixed_addresses) for span in addresses.intervals)
-    return IpSet(range(ipset.on_network(span.start, ""), ipset.on_network(span.stop - 1, "") + 1) for span in spans)
+    return IpSet(spans).on_network("")
 
 
 def _may_share_wire(pool: Pool, other: Pool) -> bool:

@@ -287,11 +287,11 @@ class _Session:
             wanted = {ipset.family(address): address for address in lasting.fixed.addresses} | wanted
         pool = pool.including(wanted.values())
 
-        # ``held`` are the addresses that nodes and devices have from elsewhere. ``routers`` are gateways and
+        # ``held`` are the addresses that nodes and devices have from elsewhere. ``routers`` are gateways, Services and
         # the machines that have answered a probe. Theirs are assigned only to a claim that asks for them.
         held = _known.held(request, pool)
         routers = IpSet((*_known.routers(request, pool).intervals, *self._taken.addresses().intervals))
-        routers -= IpSet.of(wanted.values())
+        routers = IpSet((*routers.intervals, *pool.service_addresses.intervals)) - IpSet.of(wanted.values())
 
         if lasting:
             used = IpSet.of(self._allocator.used(pool.network))

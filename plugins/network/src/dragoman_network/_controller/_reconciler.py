@@ -29,6 +29,7 @@ from dragoman_network._controller._access import Access, is_closed
 from dragoman_network._controller._counts import Counts, is_shown_ready
 from dragoman_network._controller._coverage import Availability
 from dragoman_network._controller._edits import Edits, Waiting, is_conflict
+from dragoman_network._controller._records import Records
 from dragoman_network._controller._stalls import Stalls
 from dragoman_network._controller._translations import Translations
 from dragoman_network._controller._watches import NETWORKS, Watches
@@ -56,7 +57,8 @@ def run(request: RunController, context: Context, grace_seconds: float) -> None:
     limiter = controllers.RepairLimiter(request.cluster)
     access = Access(limiter, context, watches)
     reconciler = _Reconciler(request, limiter, context, watches, grace_seconds)
-    controllers.run(request.stopped, [*watches.own, *watches.costly], [access.queue, *reconciler.queues])
+    informers = [*watches.own, *watches.costly, *reconciler.records.informers]
+    controllers.run(request.stopped, informers, [access.queue, *reconciler.queues])
 
 
 class _Reconciler:
@@ -70,6 +72,7 @@ class _Reconciler:
         self._context = context
         self._watches = watches
         self._grace_seconds = grace_seconds
+        self.records = Records(request.cluster, context.logger, watches, on_problems=self._report_soon)
         self._objects = controllers.GeneratedObjects[str](
             limiter,
             claims=watches.claims.get,
@@ -77,13 +80,14 @@ class _Reconciler:
             is_ours=lambda stored, _: driver_of(stored) == context.driver_name,
             kept_annotation=KEPT_ANNOTATION,
             grace_seconds=grace_seconds,
+            before_write=self.records.current,
         )
         self._translations = Translations(request, context.driver_name, lambda: watches.service_ranges.get(None))
         self._edits = Edits(request.cluster, watches, self._objects, self._translations, grace_seconds)
         self._stalls = Stalls(2 * grace_seconds, lambda name, seconds: self.queue.add(name, after=seconds))
         self._counts = Counts(watches, context.logger, reconcile=self.queue.add, write=self._write_status)
         self._problem_queue = controllers.WorkQueue[str](self._report_all, context.logger)
-        self.queues = [self.queue, self._problem_queue, *self._counts.queues]
+        self.queues = [self.queue, self._problem_queue, *self._counts.queues, *self.records.queues]
         self._overlapping: set[str] = set()
         """The Networks whose written ranges are refused."""
         self._rivals: dict[str, set[str]] = {}
@@ -279,8 +283,12 @@ class _Reconciler:
             self._problems[name] = problem
         else:
             del self._problems[name]
+        self._report_soon()
+
+    def _report_soon(self) -> None:
         # Each report has all problems, so the more there are, the more changes are collected for one.
         self._problem_queue.add("problems", after=len(self._problems) / 1000)
 
     def _report_all(self, _key: str) -> None:
-        self._context.report_problems(problem for _, problem in sorted(self._problems.copy().items()))
+        by_network = (self._problems.copy(), self.records.problems.copy())
+        self._context.report_problems(problems[name] for problems in by_network for name in sorted(problems))

@@ -17,6 +17,7 @@ from dragoman_kit.annotations import PoolAnnotations
 from dragoman_kit.controllers import Index
 from dragoman_kit.json_access import objects_at
 from dragoman_kit.pools import overlap
+from dragoman_kit.pools.ipset import IpSet
 from dragoman_kit.pools.overlap import Footprint
 from dragoman_kit.pools.spec import ValidSpec, read_spec
 from dragoman_network._state._spans import SpanIndex
@@ -46,6 +47,13 @@ class PoolInUse(NamedTuple):
         reasons = [condition.get("reason") for condition in objects_at(body, "status", "conditions")]
         assignment = Assignment.of(footprint, body)
         return cls(footprint, is_refused=is_judged and "Overlap" in reasons, assignment=assignment)
+
+
+def usable_addresses(pool: JsonObject) -> IpSet:
+    """Return the addresses that a pool may draw, without the name of its network. An invalid pool has none."""
+    valid = _valid_spec(json.dumps(pool.get("spec")))
+    subnets = valid.subnets if valid else ()
+    return IpSet(interval for subnet in subnets for interval in subnet.usable.intervals).on_network("")
 
 
 @functools.lru_cache(maxsize=1024)

@@ -72,6 +72,4 @@ class Assignment(NamedTuple):
         return self.footprint._replace(ranges=tuple(IpSet([span]) for span in spans))
 
     def _addresses(self) -> IpSet:
-        offset = ipset.on_network(0, self.network)
-        intervals = (interval for usable in self.footprint.ranges for interval in usable.intervals)
-        return IpSet(range(interval.start - offset, interval.stop - offset) for interval in intervals)
+        return IpSet(interval for usable in self.footprint.ranges for interval in usable.intervals).on_network("")
