@@ -223,6 +223,12 @@ spec:
                   description: Addresses of the pool that are gateways of other pools. Nodes skip them.
                   type: array
                   items: {type: string, maxLength: 45}
+                otherNetworks:
+                  description: The networks of Multus definitions with host-local that have the pool's addresses on the same
+                    parent and VLAN. Nodes skip the addresses in their blocks.
+                  type: array
+                  maxItems: 64
+                  items: {type: string}
                 links:
                   description: The nodes' links on which its pods were last seen. They show which wire it belongs to.
                   type: array

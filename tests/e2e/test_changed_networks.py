@@ -90,6 +90,35 @@ async def test_a_renamed_definition_assigns_a_running_pod_s_address_only_when_th
         assert harness.pod_links("office")["net1"].addresses == [f"{address}/24"]
 
 
+async def test_two_definitions_with_one_range_and_parent_give_their_pods_different_addresses(make_harness, tmp_path):
+    ipam = {"type": "host-local", "subnet": "198.51.100.0/24", "rangeStart": "198.51.100.10"}
+    config = {"type": "macvlan", "master": UPLINK, "ipam": ipam | {"rangeEnd": "198.51.100.11"}}
+    names = ("blue", "green", "red")
+
+    def running():
+        return [name for name in names if harness.phase(name) == "Running"]
+
+    harness = await make_harness(api=ApiServer(extra=EXTRA_KINDS), **SERVED)
+    await harness.start()
+    async with controller(harness, tmp_path / "log"):
+        harness.apply(*(definition(name, config) for name in names))
+        await harness.until(lambda: len(harness.api.list("addresspools")) == 3, "each has a pool")
+        harness.apply(*(admitted(pod(name)) for name in names))
+        await harness.until(lambda: len(running()) >= 2, "two pods run")
+        await harness.until(
+            lambda: [pool["status"]["free"] for pool in harness.api.list("addresspools")] == [0] * 3, "full"
+        )
+
+        first, second = running()
+        (third,) = set(names) - {first, second}
+        (freed,), (kept,) = (harness.pod_links(name)["net1"].addresses for name in (first, second))
+        assert {freed, kept} == {"198.51.100.10/24", "198.51.100.11/24"}
+
+        harness.delete_pod(first)
+        await harness.running(third)
+        assert harness.pod_links(third)["net1"].addresses == [freed]
+
+
 async def test_a_definition_that_gets_its_old_name_back_skips_the_addresses_assigned_meanwhile(make_harness, tmp_path):
     def apply(network, name):
         ipam = {"type": "host-local", "subnet": "198.51.100.0/24", "rangeStart": "198.51.100.10"}

@@ -14,7 +14,8 @@ pytestmark = pytest.mark.variation
 
 ADDRESS = "198.51.100.10"
 IPAM = {"type": "host-local", "subnet": "198.51.100.0/24", "rangeStart": ADDRESS, "rangeEnd": ADDRESS}
-LAN = {"type": "macvlan", "master": UPLINK, "ipam": IPAM}
+WHEREABOUTS = {"type": "whereabouts", "range": f"{ADDRESS}-{ADDRESS}/24"}
+LAN = {"type": "macvlan", "master": UPLINK}
 LIMIT_REMOVED = {
     "reason": "ResourceLimitRemoved",
     "message": "no limit",
@@ -22,10 +23,11 @@ LIMIT_REMOVED = {
 }
 
 
-async def test_a_copied_definition_is_a_note_until_two_pods_have_one_address(make_harness, tmp_path):
+async def test_a_range_in_two_address_spaces_is_a_note_until_two_pods_have_one_address(make_harness, tmp_path):
     harness = await make_harness(api=ApiServer(extra=EXTRA_KINDS))
-    networks = [definition(name, LAN, annotations={"own": "private"}) for name in ("blue", "green")]
-    networks.append(definition("far", {"type": "macvlan", "master": UPLINK}, annotations={SELECTOR: "zone=far"}))
+    ipams = {"blue": IPAM, "green": WHEREABOUTS}
+    networks = [definition(name, LAN | {"ipam": ipam}, annotations={"own": "private"}) for name, ipam in ipams.items()]
+    networks.append(definition("far", LAN, annotations={SELECTOR: "zone=far"}))
     harness.apply(*networks, definition("overlay", {"type": "ovn-k8s-cni-overlay", "password": "private"}))
     await harness.start()
     apply_converted(harness, *networks, pod("blue"), pod("green"))

@@ -177,9 +177,10 @@ def test_a_broadcast_address_in_a_definition_or_an_annotation_gets_a_warning():
 
 def test_definitions_that_assign_one_address_on_one_wire_name_each_other():
     local, shared = ipam("host-local", subnet=SUBNET), ipam("whereabouts", range=SUBNET)
-    blue, green = check(definition(local), definition(local, name="green"))
+    blue, green = check(definition(local), definition(shared, name="green"))
     assert (blue[:5], "apps/green" in blue, "apps/blue" in green) == ("ipam:", True, True)
-    assert check(definition(local), definition(local | {"master": "eth2"}, name="green")) == []
+    assert check(definition(local), definition(shared | {"master": "eth2"}, name="green")) == []
+    assert check(definition(local), definition(local, name="green")) == []
     assert check(definition(shared), definition(shared, name="green")) == []
 
 

@@ -12,6 +12,8 @@ import json
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 
+from dragoman_addresses import _shared_wires
+from dragoman_addresses._shared_wires import WiredRange
 from dragoman_hookspecs import AssignedAddresses, DeviceError, Fault, InvalidConfig, JsonObject, Route
 from dragoman_kit import schema
 from dragoman_kit.annotations import PoolAnnotations
@@ -89,6 +91,8 @@ class Pool:
     """The digests of its Network's earlier classes, whose pods may not have its addresses."""
     other_gateways: tuple[int, ...] | None = None
     """Other pools' gateways and fixed addresses among its own. None until the controller accepts the present spec."""
+    other_networks: tuple[str, ...] = ()
+    """The networks of the pools that have its addresses on its wire. It draws none from their blocks."""
 
     @property
     def title(self) -> str:
@@ -231,7 +235,19 @@ def compare_pools(stored: Iterable[StoredPool]) -> dict[str, Pool | RefusedPool]
     taken = IpSet(
         (*gateways.intervals, *(span for pool in accepted.values() for span in pool.fixed_addresses.intervals))
     )
+    on_same_wire = _shared_wires.other_networks(each for pool in accepted.values() for each in _wired_ranges(pool))
+    for name, pool in accepted.items():
+        if pool.other_networks != (networks := on_same_wire.get(name, ())):
+            accepted[name] = replace(pool, other_networks=networks)
     return pools | refused | {name: pool.without(taken) for name, pool in accepted.items()}
+
+
+def _wired_ranges(pool: Pool) -> list[WiredRange]:
+    """Return the ranges of a pool that is from a Multus definition with host-local, if that names its parent."""
+    is_host_local = not (pool.of_network or pool.whereabouts or pool.retired)
+    if not (is_host_local and pool.declared_link and pool.declared_link[0]):
+        return []
+    return [WiredRange.of(pool.name, pool.declared_link, subnet.bounds) for subnet in pool.subnets]
 
 
 def read_pool(body: JsonObject) -> Pool:
@@ -247,7 +263,8 @@ def read_pool(body: JsonObject) -> Pool:
     reserved = _numbers(status.get("reserved") or (), pool.network)
     # The controller's comparison with the other pools counts only if it was made for the present spec.
     if "otherGateways" in status and status.get("observedGeneration") == body["metadata"].get("generation", 0):
-        pool = replace(pool, other_gateways=_numbers(status["otherGateways"] or (), pool.network))
+        other_gateways = _numbers(status["otherGateways"] or (), pool.network)
+        pool = replace(pool, other_gateways=other_gateways, other_networks=tuple(status.get("otherNetworks") or ()))
     # The status has the network that the controller last saw. A size shows that it has accepted the pool at all.
     was_accepted = bool(status.get("size"))
     renamed = was_accepted and status.get("network", "") != (body["spec"].get("network") or "")

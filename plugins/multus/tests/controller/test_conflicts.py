@@ -107,7 +107,8 @@ def test_a_definition_that_lost_the_parent_keeps_it_from_nobody():
         (whereabouts(), host_local(), True),
         (whereabouts(range_end="10.0.0.99"), host_local(rangeStart="10.0.0.100"), True),
         (whereabouts("10.0.0.2-10.0.0.99/24"), host_local(rangeStart="10.0.0.100"), False),
-        (host_local(), host_local(), True),
+        (host_local(), host_local(), False),
+        (host_local(), host_local(gateway="10.0.0.254"), True),
         (host_local() | {"name": "lan"}, host_local() | {"name": "lan"}, False),
         ({}, whereabouts(), False),
     ],
@@ -117,6 +118,11 @@ def test_both_definitions_are_warned_of_an_address_that_can_be_in_use_twice(one,
     assert (
         ["y/net1" in each.message for each in older] == ["z/net0" in each.message for each in newer] == [True] * twice
     )
+
+
+@pytest.mark.parametrize("link", [{"type": "macvlan"}, VF])
+def test_two_host_local_ranges_conflict_if_the_definitions_name_no_parent(link):
+    assert [len(each) for each in found(link | host_local(), link | host_local())] == [1, 1]
 
 
 @pytest.mark.parametrize(

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from dragoman_kit.schema import decode
-from dragoman_multus._controller.conflicts import conflicts, footprint, with_precedence
+from dragoman_multus._controller.conflicts import conflicts, footprint, with_footprint
 from dragoman_multus._controller.rules import missing_entries, violations
 from dragoman_multus._controller.settings import MultusSettings, NamespaceRule
 from dragoman_multus._definition.translate import translate
@@ -126,4 +126,4 @@ def test_a_definition_that_is_not_created_yet_ranks_after_all_that_are():
 )
 def test_only_the_fragment_of_a_created_definition_gets_its_rank(kind, day, ranked):
     body = {"kind": kind, "metadata": {}}
-    assert (with_precedence(body, footprint_of(MACVLAN, day=day)) != body) == ranked
+    assert (with_footprint(body, footprint_of(MACVLAN, day=day)) != body) == ranked

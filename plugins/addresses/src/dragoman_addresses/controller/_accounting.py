@@ -139,6 +139,8 @@ class Accounting:
         if refusal:
             self._problems[name] = _refusal(record.stored, refusal)
         status = pool_status(record.body, counts.values(), reserved, now, _other_gateways(tally.pool), refusal)
+        if tally.pool.other_networks:
+            status["otherNetworks"] = list(tally.pool.other_networks)
         return status | links_status(record.body, tally.links())
 
     def _forget(self, name: str) -> None:
@@ -162,7 +164,7 @@ class Accounting:
 def _counted_parts(record: PoolRecord) -> tuple[object, ...]:
     """Return the parts of an AddressPool on which its status depends."""
     annotations = PoolAnnotations(record.body)
-    return record.body.get("spec"), annotations.is_retired, annotations.record.service_addresses
+    return record.body.get("spec"), annotations.is_retired, annotations.link, annotations.record.service_addresses
 
 
 def _other_gateways(pool: Pool) -> Iterator[int]:

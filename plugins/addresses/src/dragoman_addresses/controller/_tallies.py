@@ -14,7 +14,9 @@ A pool may share its ranges with the IPAM plugin whereabouts, which lists the ad
 from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from operator import attrgetter
 
+from dragoman_addresses import _shared_wires
 from dragoman_addresses.controller._segments import Segment, Segments, segment_of
 from dragoman_addresses.controller._watches import BlockRecord
 from dragoman_addresses.controller.status import Counts, Occupancy
@@ -23,6 +25,8 @@ from dragoman_addresses.pool.blocks import SEGMENT, whole_segments
 from dragoman_addresses.spec import Pool
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
+
+_COUNTED = attrgetter("whereabouts", "subnets", "usable", "fixed_addresses", "service_addresses", "other_networks")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -116,7 +120,10 @@ class Tallies:
             with self._segments.read(key) as segment:
                 occupancy = _occupancy(segment)
                 for name in names:
-                    _recount(self.by_pool[name], key, segment, occupancy, ip_pools_by_pool[name])
+                    tally = self.by_pool[name]
+                    seen = _with_other_networks(segment, tally.pool)
+                    own_occupancy = occupancy if seen is segment else _occupancy(seen)
+                    _recount(tally, key, seen, own_occupancy, ip_pools_by_pool[name])
         return set(ip_pools_by_pool)
 
 
@@ -125,10 +132,7 @@ def _counts_alike(old: Pool, new: Pool | None) -> bool:
 
     Writing the status also changes a ``Pool``, and must not cause another count.
     """
-    if new is None or old.whereabouts != new.whereabouts or old.subnets != new.subnets:
-        return False
-    has_same_services = old.service_addresses == new.service_addresses
-    return has_same_services and (old.usable, old.fixed_addresses) == (new.usable, new.fixed_addresses)
+    return new is not None and _COUNTED(old) == _COUNTED(new)
 
 
 def _keys_within(pool: Pool, keys: IpSet) -> set[int]:
@@ -137,6 +141,25 @@ def _keys_within(pool: Pool, keys: IpSet) -> set[int]:
     inside = (keys.within(whole_segments(subnet)) for subnet in plain_subnets(pool))
     # Keys are 256 apart, so each interval is a single key.
     return {interval.start for of_subnet in inside for interval in of_subnet.intervals}
+
+
+def _with_other_networks(segment: Segment, pool: Pool) -> Segment:
+    """Return a segment in which the addresses and blocks of the pool's other networks are on its own."""
+    if not pool.other_networks:
+        return segment
+
+    networks = {pool.network, *pool.other_networks}
+    usages = [
+        replace(usage, address=ipset.on_network(usage.address, pool.network))
+        for usage in segment.usages
+        if ipset.network_name(usage.address) in networks
+    ]
+    blocks = [
+        replace(block, network=_shared_wires.on_network(block.network, pool.network))
+        for block in segment.blocks
+        if ipset.network_name(block.network.start) in networks
+    ]
+    return replace(segment, usages=usages, blocks=blocks)
 
 
 def _occupancy(segment: Segment) -> Occupancy:

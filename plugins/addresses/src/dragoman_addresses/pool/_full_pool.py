@@ -8,6 +8,7 @@ import time
 from collections.abc import Callable
 from typing import NamedTuple
 
+from dragoman_addresses import _shared_wires
 from dragoman_addresses.pool._reservations import KIND, list_reservations, read_reservation
 from dragoman_addresses.pool._waiting import Exhausted
 from dragoman_addresses.pool.blocks import NodeBlocks, network_of
@@ -70,12 +71,13 @@ class FullPools:
         # ``pool.usable`` lacks the addresses that the node has skipped.
         usable = IpSet(each for subnet in pool.subnets if subnet.family == family for each in subnet.usable.intervals)
         of_nodes, stable = [], {}
-        for body in self._blocks.all_with(usable):
+        for body in self._blocks.all_with(_shared_wires.also_on(usable, pool.other_networks)):
+            addresses = _shared_wires.on_network(network_of(body), pool.network)
             owners = [each["name"] for each in body["metadata"].get("ownerReferences") or () if each["kind"] == KIND]
             if owners:
-                stable[network_of(body).start] = owners[0]
+                stable[addresses.start] = owners[0]
             else:
-                of_nodes.append(network_of(body))
+                of_nodes.append(addresses)
 
         listed = list_reservations(self._cluster, {"spec.pool": pool.name}) if stable else ()
         own = {reservation.name: reservation for reservation in listed if reservation.pool == pool.name}

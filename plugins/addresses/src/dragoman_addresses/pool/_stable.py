@@ -485,7 +485,7 @@ def _address(reservation: Reservation, blocks: NodeBlocks, pool: Pool, family: i
     address = choices.requested.get(family) or earlier
     if address is None:
         candidates = usable - choices.held - choices.avoided
-        if (block := blocks.take(candidates, size=1)) is None:
+        if (block := blocks.take(candidates, 1, pool.other_networks)) is None:
             raise Exhausted(pool, family, candidates)
         return block.network.start
 

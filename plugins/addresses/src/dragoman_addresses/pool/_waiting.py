@@ -13,6 +13,7 @@ import time
 from collections import Counter
 from collections.abc import Callable, Iterator
 
+from dragoman_addresses import _shared_wires
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import DeviceError
 from dragoman_kit.pools import ipset
@@ -57,7 +58,8 @@ class Exhausted(AddressUnavailable):
         """The beginning of the message."""
         self._subnets = subnets
         self.pause = candidates.size / _ADDRESSES_PER_SECOND
-        super().__init__(f"{self.summary} are in use, reserved or in other nodes' blocks; {self.advice()}", candidates)
+        message = f"{self.summary} are in use, reserved or in other nodes' blocks; {self.advice()}"
+        super().__init__(message, _shared_wires.also_on(candidates, pool.other_networks))
 
     def advice(self, *, has_pods: bool = True) -> str:
         """Return how to get more addresses. ``has_pods`` is whether pods have some of them.

@@ -162,7 +162,7 @@ class NodeAllocator:
         free = {number: block for block in kept for number in block.network if number not in used}
 
         # The address that was free the longest is least likely to be in a neighbour's cache or a connection table.
-        is_assignable = functools.cache(lambda uid: self._is_assignable(self.node.blocks[uid]))
+        is_assignable = functools.cache(lambda uid: self._is_assignable(self.node.blocks[uid], pool))
         for address in sorted(free, key=self._released_at):
             if address in usable and is_assignable(free[address].uid):
                 return address
@@ -172,20 +172,23 @@ class NodeAllocator:
         size = min(max(used_from_pool, FIRST_BLOCK), LARGEST_BLOCK)
         # An address in use is in no block between the deletion of its block and the next ``protect``.
         candidates = usable - IpSet.of(used)
-        if (block := self.node.take(candidates, size)) is None:
+        if (block := self.node.take(candidates, size, pool.other_networks)) is None:
             raise Exhausted(pool, family, candidates)
         block.confirmed_at = self._clock()
         return block.network.start
 
-    def _is_assignable(self, block: Block) -> bool:
+    def _is_assignable(self, block: Block, pool: Pool) -> bool:
         """Return whether a block is still this node's, and not wanted. It is read again unless that was just done."""
-        if block.state is not State.HELD:
-            is_ours = self._is_held(block)
-        elif self._clock() - block.confirmed_at < _TRUST_SECONDS:
+        if block.state is State.RETURNING:
+            return False
+        if block.state is State.HELD and self._clock() - block.confirmed_at < _TRUST_SECONDS:
             return True
-        else:
-            is_ours = self.node.reread(block)
-        block.confirmed_at = self._clock()
+
+        # A block on another network may overlap even a held one, if an older agent or a requested address has taken it.
+        needs_list = block.state is State.UNVERIFIED or pool.other_networks
+        is_ours = self.node.verify(block, pool.other_networks) if needs_list else self.node.reread(block)
+        if is_ours:
+            block.confirmed_at = self._clock()
         return is_ours and not block.wanted
 
     def _is_held(self, block: Block) -> bool:

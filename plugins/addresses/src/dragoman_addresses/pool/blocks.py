@@ -21,11 +21,12 @@ import hashlib
 import itertools
 import math
 import random
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from http import HTTPStatus
 from urllib.parse import urlencode
 
+from dragoman_addresses import _shared_wires
 from dragoman_addresses.spec import API_VERSION, BLOCKS
 from dragoman_hookspecs import ApiRefused, Cluster, DeviceError, JsonObject, ObjectKind, api_path
 from dragoman_kit.pools import ipset
@@ -107,8 +108,11 @@ class NodeBlocks:
         block.wanted |= _is_wanted(body)
         block.shared_pool = (body["metadata"].get("annotations") or {}).get(SHARED_POOL, "")
 
-    def take(self, usable: IpSet, size: int) -> Block | None:
-        """Take a block of at most ``size`` addresses. Returns None if every usable address is in a block."""
+    def take(self, usable: IpSet, size: int, other_networks: Sequence[str] = ()) -> Block | None:
+        """Take a block of at most ``size`` addresses. Returns None if every usable address is in a block.
+
+        The blocks of ``other_networks`` count like those of the addresses' own network.
+        """
         candidates = usable
         for _ in range(_ATTEMPTS):
             if not candidates:
@@ -117,16 +121,16 @@ class NodeBlocks:
             # A random place keeps nodes that start together from competing for the same block.
             random_address = candidates.nth(self._random.randrange(candidates.size))
             segment = ipset.enclosing(random_address, SEGMENT)
-            claimed = IpSet(map(network_of, self._segment(segment.start)))
+            claimed = _claimed(self._segment(segment.start, other_networks), ipset.network_name(segment.start))
             free = usable.within(segment) - claimed
             if not free:
                 # This segment is full. Look up where addresses are left, instead of trying more segments at random.
-                candidates = self._unclaimed(usable - IpSet([segment]))
+                candidates = self._unclaimed(usable - IpSet([segment]), other_networks)
                 continue
 
             limit = min(size, free.size // _SHARE)
             if block := self.create(self._random.choice(_largest(free, limit))):
-                if self.verify(block):
+                if self.verify(block, other_networks):
                     return block
                 self.give_back(block)
         raise DeviceError(f"other nodes were faster in {_ATTEMPTS} attempts to take a block; the kubelet will retry")
@@ -151,15 +155,22 @@ class NodeBlocks:
         self.observe("ADDED", created)
         return self.blocks[created["metadata"]["uid"]]
 
-    def verify(self, block: Block) -> bool:
-        """Mark an unverified block as held if it still exists and no other node's block overlaps it."""
-        listed = self._segment(block.network.start)
+    def verify(self, block: Block, other_networks: Sequence[str] = ()) -> bool:
+        """Mark a block as held if it still exists and no other node's block overlaps it.
+
+        Returns whether it is held, and no block of ``other_networks`` has one of its IP addresses.
+        """
+        listed = self._segment(block.network.start, other_networks)
         overlapping = [body["metadata"] for body in listed if ipset.overlap(network_of(body), block.network)]
         if all(metadata["uid"] != block.uid for metadata in overlapping):
             self.blocks.pop(block.uid, None)
-        elif all(metadata["labels"].get(HOLDER_LABEL) in self._holders for metadata in overlapping):
+            return False
+        if all(metadata["labels"].get(HOLDER_LABEL) in self._holders for metadata in overlapping):
             block.state = State.HELD
-        return block.state is State.HELD
+
+        network = ipset.network_name(block.network.start)
+        foreign = (body for body in listed if ipset.network_name(network_of(body).start) != network)
+        return block.state is State.HELD and not _claimed(foreign, network).within(block.network)
 
     def reread(self, block: Block) -> bool:
         """Update a block from the API server instead of the watch, and return whether it still exists."""
@@ -230,23 +241,35 @@ class NodeBlocks:
                 raise
         self.blocks.pop(block.uid, None)
 
-    def _unclaimed(self, addresses: IpSet) -> IpSet:
+    def _unclaimed(self, addresses: IpSet, other_networks: Sequence[str]) -> IpSet:
         """Return some of the addresses that are in no block, or none if there are none."""
-        for part, bodies in self._segments(addresses):
-            if free := part - IpSet(map(network_of, bodies)):
+        for part, bodies in self._segments(addresses, other_networks):
+            if free := part - _claimed(bodies, ipset.network_name(part.span.start)):
                 return free
         return IpSet()
 
-    def _segments(self, addresses: IpSet) -> Iterator[tuple[IpSet, Sequence[JsonObject]]]:
+    def _segments(
+        self, addresses: IpSet, other_networks: Sequence[str] = ()
+    ) -> Iterator[tuple[IpSet, Sequence[JsonObject]]]:
         """Yield the addresses part by part, each with the blocks of its segments."""
         segments = IpSet(map(whole_segments, addresses.intervals)).networks(SEGMENT)
-        for batch in itertools.batched(segments, _SEGMENTS_PER_LIST, strict=False):
-            labels = [segment_label(segment.start) for segment in batch]
+        per_list = max(1, _SEGMENTS_PER_LIST // (1 + len(other_networks)))
+        for batch in itertools.batched(segments, per_list, strict=False):
+            labels = [label for segment in batch for label in _segment_labels(segment.start, other_networks)]
             yield addresses & IpSet(batch), self._cluster.list(_blocks_with(SEGMENT_LABEL, labels))
 
-    def _segment(self, address: int) -> Sequence[JsonObject]:
+    def _segment(self, address: int, other_networks: Sequence[str] = ()) -> Sequence[JsonObject]:
         """List the blocks of all holders in an address's segment."""
-        return self._cluster.list(api_path(BLOCKS, labels={SEGMENT_LABEL: segment_label(address)}))
+        return self._cluster.list(_blocks_with(SEGMENT_LABEL, _segment_labels(address, other_networks)))
+
+
+def _segment_labels(address: int, other_networks: Sequence[str]) -> list[str]:
+    return [segment_label(address), *(segment_label(ipset.on_network(address, other)) for other in other_networks)]
+
+
+def _claimed(blocks: Iterable[JsonObject], network: str) -> IpSet:
+    """Return the IP addresses of blocks on any network, as addresses of this one."""
+    return IpSet(_shared_wires.on_network(network_of(body), network) for body in blocks)
 
 
 def whole_segments(interval: range) -> range:

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from typing import ClassVar, Final, NamedTuple
 
 from dragoman_hookspecs import Fault, JsonObject
-from dragoman_kit.generated import PRECEDENCE_ANNOTATION
+from dragoman_kit.generated import PRECEDENCE_ANNOTATION, with_link
 from dragoman_kit.link_names import split_vlan_link
 from dragoman_kit.wording import some
 from dragoman_multus._definition import address_spans, addressing
@@ -61,6 +61,8 @@ class Footprint:
     use: str
     """How it occupies ``parent``, such as "macvlan" or "host-device", or "" if its use cannot exclude others."""
     wire: Wire
+    names_parent: bool
+    """Whether the wire's link is one that the definition names, and not a resource, a bond or the default route's."""
     space: tuple[str, str]
     """The IPAM plugin and its address space, within which pooled addresses are unique."""
     pooled: Sequence[Span]
@@ -81,7 +83,7 @@ class Footprint:
 
 def footprint(network: Network, definition: JsonObject) -> Footprint:
     """Return the footprint of a definition and its translation."""
-    ipam = network.ipam
+    ipam, wire = network.ipam, _wire(network)
     routers = [*addressing.routers(network), *(static.gateway for static in ipam.addresses if static.gateway)]
     return Footprint(
         name=network.name,
@@ -90,7 +92,8 @@ def footprint(network: Network, definition: JsonObject) -> Footprint:
         nodes=frozenset([network.node_label] if network.node_label else ()),
         parent=network.link.parent,
         use=parent_use(network.link),
-        wire=_wire(network),
+        wire=wire,
+        names_parent=bool(wire.link) and not (network.link.resource_name or network.link.members),
         space=(ipam.plugin, ipam.space),
         pooled=[part for address_range in ipam.ranges for part in address_spans.pooled(network, address_range)],
         static=address_spans.static(network),
@@ -100,11 +103,13 @@ def footprint(network: Network, definition: JsonObject) -> Footprint:
     )
 
 
-def with_precedence(body: JsonObject, of: Footprint) -> JsonObject:
-    """Return a generated object, with an annotation if it is a fragment.
+def with_footprint(body: JsonObject, of: Footprint) -> JsonObject:
+    """Return a generated object, with an annotation if it is a pool or a fragment.
 
-    By that annotation, nodes rank the fragment by the age of its definition, and not by its own.
+    A pool names its wire. Nodes rank a fragment by the age of its definition, and not by its own.
     """
+    if body["kind"] == "AddressPool":
+        return with_link(body, of.wire.link if of.names_parent else "", of.wire.vlan)
     if body["kind"] != "ConfigFragment" or of.precedence.startswith(_NOT_CREATED):
         return body
     annotations = body["metadata"].get("annotations", {}) | {PRECEDENCE_ANNOTATION: of.precedence}
@@ -268,5 +273,11 @@ def _takes_from(one: Footprint, other: Footprint) -> bool:
     if one.space == other.space:
         in_use = [*address_spans.without([*fixed, *other.routers], other.pool_gateways)]
     else:
-        in_use = [*fixed, *other.routers, *other.pooled, *other.pool_gateways]
+        pooled = () if _skip_each_other(one, other) else other.pooled
+        in_use = [*fixed, *other.routers, *pooled, *other.pool_gateways]
     return overlap(one.static, fixed) or overlap(one.pooled, in_use)
+
+
+def _skip_each_other(*definitions: Footprint) -> bool:
+    """Return whether the pools of definitions on one wire skip each other's addresses, whatever their spaces."""
+    return all(definition.names_parent and definition.space[0] == "host-local" for definition in definitions)

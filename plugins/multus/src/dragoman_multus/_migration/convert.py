@@ -16,7 +16,7 @@ from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_kit.commands.manifests import Manifest, same
 from dragoman_kit.json_access import object_at
 from dragoman_kit.networks import NetworkState, NetworkStatus
-from dragoman_multus._controller.conflicts import Footprint, Footprints, footprint, is_contested, with_precedence
+from dragoman_multus._controller.conflicts import Footprint, Footprints, footprint, is_contested, with_footprint
 from dragoman_multus._definition import extended_resources, generated, sharing, sriov_networks
 from dragoman_multus._definition.names import NETWORKS_ANNOTATION, network_of
 from dragoman_multus._definition.network import Network, NetworkName
@@ -221,7 +221,7 @@ class _Converter:
         return self._objects(network, own)
 
     def _objects(self, network: Network, own: Footprint) -> list[JsonObject]:
-        return [with_precedence(body, own) for body in generated.objects(network, self._options.driver)]
+        return [with_footprint(body, own) for body in generated.objects(network, self._options.driver)]
 
     def with_conflicts(self, result: Result) -> Result:
         """Complete a definition's result, now that all definitions are known.
