@@ -103,6 +103,18 @@ def test_the_first_free_device_of_the_class_is_allocated_and_reserved_for_the_po
     assert devices(schedule(api, "second")[0]) == ["a1"]
 
 
+def test_an_allocation_with_more_config_entries_than_the_api_allows_leaves_the_pod_unscheduled(api: ApiServer) -> None:
+    entry = {"opaque": {"driver": DRIVER, "parameters": {"mtu": 1400}}}
+    publish(api, nic("a0"), nic("b0", "b"))
+    make_class(api, "b", "b", {"mtu": 1400})
+    head = {"apiVersion": "resource.k8s.io/v1", "kind": "DeviceClass", "metadata": {"name": "a"}}
+    api.create(head | {"spec": {"config": [entry] * 32}})
+    make_claim(api, "large", exactly(), exactly("other", "b"), config=[entry] * 32)
+
+    with pytest.raises(Unschedulable, match="Too many: 65: must have at most 64"):
+        schedule(api, "large")
+
+
 def test_a_pod_is_scheduled_with_all_of_its_claims_or_none(api: ApiServer) -> None:
     publish(api, nic("a0"))
     make_class(api, "a", "a")

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
+from http import HTTPStatus
 
 from dragoman_allocator.allocation import Allocator, Check, DeviceId
 from dragoman_allocator.decode import decode, to_json
@@ -56,7 +57,7 @@ class Scheduler:
                 reserved.append(consumer)
             wanted = {**claim, "status": {**status, "allocation": allocation, "reservedFor": reserved}}
             if wanted != claim:
-                self._api.update_status(wanted)
+                self._store_status(wanted)
             unmet += _unmet_conditions(wanted)
 
         if unmet and not is_bound:
@@ -65,6 +66,15 @@ class Scheduler:
     def check(self, claims: Sequence[JsonObject]) -> None:
         """Raise ``Unschedulable`` unless the unallocated ones of these claims fit together. They need not be stored."""
         self._allocations([claim for claim in claims if not _allocation(claim)])
+
+    def _store_status(self, claim: JsonObject) -> None:
+        try:
+            self._api.update_status(claim)
+        except StatusError as error:
+            # The allocator does not know all limits of the API, such as that for config entries.
+            if error.code != HTTPStatus.UNPROCESSABLE_ENTITY:
+                raise
+            raise Unschedulable(f"the API server refuses the allocation: {error}") from error
 
     def _deallocate(self, claim: JsonObject) -> JsonObject:
         return self._api.update_status({**claim, "status": {}})
