@@ -39,3 +39,17 @@ def test_a_claim_is_refused_if_its_allocation_would_have_more_than_64_entries(ne
 
     assert result.exit_code == (0 if fits else 1), result.output
     assert fits or "their classes have 44 config entries (a Network has two) and the claim has 22" in result.output
+
+
+@pytest.mark.variation
+def test_the_classes_of_an_earlier_controller_are_counted_with_the_record_that_they_will_get():
+    networks = [network(number) for number in range(22)]
+    stored = [translate(body, objects.DRIVER).device_class for body in networks]
+    for device_class in stored:
+        del device_class["spec"]["config"][1]
+    requests = [objects.request(f"r{number}", f"n{number}") for number in range(22)]
+    configs = [objects.config({"mtu": 1400}, request["name"]) for request in requests]
+
+    result = check(*networks, *stored, objects.template("router", objects.devices(requests, configs)))
+
+    assert "their classes have 44 config entries" in result.output
