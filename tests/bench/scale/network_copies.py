@@ -4,6 +4,7 @@ import functools
 import ipaddress
 import itertools
 import re
+import time
 import uuid
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -95,7 +96,7 @@ def stored(site: Site, networks: Sequence[Network], like: Network) -> Iterator[O
             continue
         yield body | {"status": real["status"]}
         translation, nothing = translate(body, DRIVER), Stored(network.name, {})
-        ranks = [_precedence.rank(body, link, nothing) for link in translation.links]
+        ranks = [_precedence.rank(body, link, nothing, time.time) for link in translation.links]
         wanted = _edits._annotated(body, translation, nothing, ranks, set())
         for (kind, _), manifest in wanted.items():
             is_pool = kind == "AddressPool"

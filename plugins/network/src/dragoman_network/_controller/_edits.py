@@ -10,6 +10,8 @@ An edit has three steps:
 """
 
 import contextlib
+import functools
+import time
 from collections.abc import Sequence
 from dataclasses import dataclass
 from http import HTTPStatus
@@ -28,7 +30,7 @@ from dragoman_kit.wording import some
 from dragoman_network._controller import _precedence, _versions
 from dragoman_network._controller._access import loses_namespace
 from dragoman_network._controller._translations import Translations
-from dragoman_network._controller._watches import Watches
+from dragoman_network._controller._watches import NETWORKS, Watches
 from dragoman_network._state._ranges import Ranges, Wishes
 from dragoman_network._state._stored import UID_ANNOTATION, Objects, Stored, by_key, driver_of
 from dragoman_network.translate import Translation
@@ -124,8 +126,16 @@ class Edits:
         asks_again = self._brings_rival(network, stored, rivals - stored.rivals)
         # Without its new fragments, the Network would seem to ask again, and lose to those that came meanwhile.
         known = Stored(stored.name, {**self._uncached.get(network.name, {}), **stored.objects})
-        ranks = [_precedence.rank(body, link, known, has_new_rival=asks_again) for link in network.links]
+        now = functools.cache(lambda: self._server_time(network.name))
+        ranks = [_precedence.rank(body, link, known, now, has_new_rival=asks_again) for link in network.links]
         return _annotated(body, network, stored, ranks, rivals)
+
+    def _server_time(self, name: str) -> float:
+        """Return the API server's time, or the controller's if that is unknown. Raises ``DragomanError``."""
+        # The latest answer may be hours old, so ask for something small.
+        self._cluster.list(api_path(NETWORKS, fields={"metadata.name": name}))
+        answered = self._cluster.server_time
+        return answered.timestamp() if answered else time.time()
 
     def _brings_rival(self, network: Translation, stored: Stored, unlisted: set[str]) -> bool:
         """Return whether an edit of the addresses or the VLAN has made one of these Networks a rival.

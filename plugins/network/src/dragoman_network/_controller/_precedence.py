@@ -2,11 +2,12 @@
 
 Nodes sort fragments by the text of an annotation. Its *rank* begins with the time at which the Network asked for its
 link. An edit keeps that rank, unless it asks for another link, another use of it, further nodes, or the addresses
-of a rival.
+of a rival. The time is the API server's, as creation times are, because the controller's clock may be off.
 """
 
 import re
 import time
+from collections.abc import Callable
 from typing import Final
 
 from dragoman_hookspecs import JsonObject
@@ -19,7 +20,7 @@ from dragoman_network._translation._entries import HARDWARE
 from dragoman_network._translation._links import Link
 
 _RANK: Final = re.compile(r"\S+ (~\d+ )?\S+")
-"""A timestamp, the microseconds unless it is the time of the Network's creation, and the Network's name."""
+"""A timestamp, a number that orders the edits of one second unless it is the creation time, and the Network's name."""
 _LAST_GENERATION: Final = 10**12 - 1
 _TAKE_NOTHING: Final = frozenset(
     ("name", "count", "shared", "bandwidth", "defaultBandwidth", "mtu", "vfCount", "rdma", "driver", "needVhostNet")
@@ -27,8 +28,11 @@ _TAKE_NOTHING: Final = frozenset(
 """The keys of an entry that cannot take a link or a VF from another Network."""
 
 
-def rank(body: JsonObject, link: Link, stored: Stored, *, has_new_rival: bool = False) -> str:
-    """Return the rank of a fragment of the Network ``body``. ``has_new_rival``: its edit brings a rival."""
+def rank(body: JsonObject, link: Link, stored: Stored, now: Callable[[], float], *, has_new_rival: bool = False) -> str:
+    """Return the rank of a fragment of the Network ``body``. ``has_new_rival``: its edit brings a rival.
+
+    ``now`` returns the API server's time, and is called only for a new rank.
+    """
     # A fragment keeps its rank for as long as all of its nodes have it.
     same = stored.objects.get(("ConfigFragment", link.fragment["metadata"]["name"]))
     earlier = [same] if same and not FragmentAnnotations(same).is_kept else []
@@ -42,8 +46,7 @@ def rank(body: JsonObject, link: Link, stored: Stored, *, has_new_rival: bool = 
     # Networks that the controller sees for the first time, as after a restore, keep the order of their creation.
     if body["metadata"].get("generation") == 1 and not object_at(body, "status").get("observedGeneration"):
         return f"{body['metadata']['creationTimestamp']} {link.name}"
-    seconds, microseconds = divmod(time.time_ns() // 1000, 10**6)
-    return f"{format_time(seconds)} ~{microseconds:06} {link.name}"
+    return f"{format_time(now())} ~{time.time_ns():019} {link.name}"
 
 
 def ranked(body: JsonObject, link: Link, own_rank: str) -> JsonObject:
