@@ -1,7 +1,9 @@
 """Which of the Networks that share the device of a parent get their VLAN on a node."""
 
+from dataclasses import replace
 from types import SimpleNamespace
 
+import msgspec
 import pytest
 
 import dragoman_ipvlan
@@ -16,6 +18,7 @@ from dragoman.settings.installed import Installed
 from dragoman.status.node_report.causes import _MAX_CAUSES, device_causes
 from dragoman_hookspecs import Allocation, Device, Inventory, Parameters
 from dragoman_kit import generated
+from dragoman_kit.causes import NodeCauses
 from dragoman_kit.networks import RIVALS_ANNOTATION
 from dragoman_network.translate import translate
 
@@ -53,7 +56,7 @@ class Version:
 class Node:
     """A node that has these versions, the oldest first, and pods of those in ``running``."""
 
-    def __init__(self, *versions, running=(), disabled=()):
+    def __init__(self, *versions, running=(), disabled=(), more_devices=()):
         sources = (essentials(each.fragment) | {"created": f"{age:05}"} for age, each in enumerate(versions))
         settings = Settings(device_manager_configs={manager: {"enabled": False} for manager in disabled})
         composition = compose(settings, [parse(source, INSTALLED) for source in sources])
@@ -61,13 +64,15 @@ class Node:
         devices = {}
         for each in versions:
             devices.setdefault(each.manager, {})[each.device.name] = each.device
+        devices.get("macvlan", {}).update({device.name: device for device in more_devices})
         listed = {manager: Inventory(devices=tuple(own.values())) for manager, own in devices.items()}
         lists = self._placement.adjust(listed, [each.row() for each in running], None).values()
         self.devices = [device for listing in lists for device in listing.devices]
         self.causes = [cause for listing in lists for cause in listing.causes]
         warnings = [warning for listing in lists for warning in warnings_of(listing)]
         reported = device_causes(None, [], [], warnings, self._placement.refused_fragments())
-        self._withheld = {name for group in reported.withheld for name in group.entries}
+        status = {"withheld": msgspec.json.decode(msgspec.json.encode(reported.withheld))}
+        self.report = NodeCauses.of({"spec": {"driver": "d", "nodeName": "node"}, "status": status}, "d")
 
     def refusal(self, version):
         allocation = Allocation(
@@ -83,7 +88,7 @@ class Node:
         return self._placement.class_refusal(version.manager, allocation)
 
     def reports(self, version):
-        return version.fragment["metadata"]["name"] in self._withheld
+        return version.fragment["metadata"]["name"] in self.report.withheld
 
 
 RED, GREEN = Version("red", "macvlan", 7), Version("green", "macvlan", 8)
@@ -97,6 +102,13 @@ def test_a_network_that_asks_last_for_a_vlan_is_refused_and_the_device_stays(man
     assert (node.refusal(RED), node.refusal(blue), node.reports(RED)) == (None, None, False)
     assert node.refusal(GREEN).reason.startswith("VLAN 8 on eth1 is used by network blue for ")
     assert node.reports(GREEN)
+
+
+def test_the_loss_of_a_vlan_on_one_of_two_parents_is_reported_as_a_conflict_and_not_as_a_refusal():
+    attributes = {**GREEN.device.attributes, "parentIfName": "eth2"}
+    on_eth2 = replace(GREEN.device, name="second", identity="second", attributes=attributes, depends_on=("eth2",))
+    node = Node(Version("blue", "ipvlan", 8), GREEN, more_devices=[on_eth2])
+    assert (node.report.conflicts, node.reports(GREEN)) == ({GREEN.fragment["metadata"]["name"]}, False)
 
 
 def test_a_device_of_its_own_loses_only_to_the_network_that_has_its_vlan():
@@ -120,7 +132,7 @@ def test_a_running_pod_keeps_its_vlan_from_an_older_network():
 
 
 @pytest.mark.parametrize("has_rows", [True, False], ids=["prepared", "not prepared"])
-def test_the_own_device_of_an_earlier_release_stays_beside_the_shared_ones(has_rows):
+def test_the_own_devices_of_networks_stay_beside_the_shared_ones(has_rows):
     own = [Version("red", "macvlan", 7, may_share=False), Version("blue", "ipvlan", 8, may_share=False)]
     versions = *own, RED, Version("blue", "ipvlan", 8)
     node = Node(*versions, running=own if has_rows else ())

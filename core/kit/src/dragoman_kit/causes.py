@@ -21,10 +21,23 @@ from dragoman_kit._problems import UNKNOWN, Facts, OptionalFacts, ReportedProble
 from dragoman_kit.json_access import list_at
 from dragoman_kit.wording import as_utf8
 
-__all__ = ["HOST_USES_LINK", "DeviceOutage", "NodeCauses", "NodeChain", "link_outage", "not_offered"]
+__all__ = [
+    "ENTRY_CONFLICT",
+    "HOST_USES_LINK",
+    "ON_SOME_LINKS",
+    "DeviceOutage",
+    "NodeCauses",
+    "NodeChain",
+    "link_outage",
+    "not_offered",
+]
 
 HOST_USES_LINK: Final = "HostUsesLink"
 """The reason of the cause that a Network leaves a link alone, because the node itself uses it."""
+ENTRY_CONFLICT: Final = "EntryConflict"
+"""The reason of the cause that an entry or a Network has lost a link, a VLAN or addresses to an earlier one."""
+ON_SOME_LINKS: Final = "/some-links"
+"""Among the withheld entries, follows the name of a fragment whose Network can still use another link of the node."""
 _OUTAGE: Final = "dragoman.dev/outage"
 
 
@@ -108,6 +121,12 @@ class NodeCauses:
     """
     left_to_host: Mapping[str, Problem] = field(default_factory=dict)
     """The causes ``HOST_USES_LINK``, by entry. Unlike ``withheld``, this also has entries with other devices."""
+
+    @property
+    def conflicts(self) -> set[str]:
+        """The entries that have lost all devices to a conflict, and the fragments of Networks that have lost any."""
+        lost = (key for key, cause in self.withheld.items() if cause.reason == ENTRY_CONFLICT)
+        return {key.removesuffix(ON_SOME_LINKS) for key in lost}
 
     @classmethod
     def of(cls, report: JsonObject, driver: str) -> NodeCauses | None:

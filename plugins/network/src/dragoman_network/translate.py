@@ -114,7 +114,7 @@ def translate(body: JsonObject, driver: str, *, may_share: bool = True) -> Trans
 
 
 def translate_as_selected(body: JsonObject, driver: str, selected: Collection[str]) -> Translation:
-    """Translate a Network whose class selects these entries, and so may not have moved to a shared device yet."""
+    """Translate a Network whose class selects these entries, and so may have a device of its own."""
     network = translate(body, driver)
     if selected and any(map(_entries.has_shared_vlans, set(network.entries).difference(selected))):
         on_own_device = translate(body, driver, may_share=False)

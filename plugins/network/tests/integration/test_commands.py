@@ -256,6 +256,17 @@ async def test_a_preview_names_the_nodes_that_would_lose_a_network(cluster):
     assert "network lan is left without devices on node a" in output
 
 
+@pytest.mark.parametrize("has_conflict", [True, False])
+async def test_a_preview_leaves_a_network_its_own_device_while_a_node_reports_the_conflict(cluster, has_conflict):
+    own = translate(network(vlan=7), DRIVER, may_share=False).entries
+    withheld = [{"cause": "VLAN 7 is taken", "facts": {"reason": "EntryConflict"}, "entries": own}]
+    spec, status = {"nodeName": "b", "driver": DRIVER}, {"withheld": withheld if has_conflict else []}
+    report = named("dragoman.dev/v1alpha1", "NodeReport", "b", spec=spec, status=status)
+    run = cluster(*served(network(vlan=7), may_share=False), report)
+    _, output = await run("config diff -", network(vlan=7, podIfName="data"))
+    assert ("network lan changes for new pods" in output, "devices" in output) == (True, not has_conflict), output
+
+
 async def test_a_preview_shows_what_each_node_gets_of_the_groups(cluster):
     nodes = [named("v1", "Node", name, metadata={"name": name, "labels": {"rack": name}}) for name in ("a", "b")]
     run = cluster(*served(network()), *nodes)

@@ -38,6 +38,9 @@ _RETIRED: Final = "retired"
 class FragmentRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     """Facts beside a ConfigFragment's spec. The default of each field is what holds without a record."""
 
+    own_device_version: str = ""
+    """The UID and generation of a VLAN Network that has left its shared device, because a node refused it there."""
+
 
 class PoolRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     """Facts beside an AddressPool's spec. The default of each field is what holds without a record."""

@@ -23,6 +23,7 @@ from dragoman_kit.wording import some
 from dragoman_network._commands._in_force import entries_in_force
 from dragoman_network._state import _needs
 from dragoman_network._state._ranges import PoolInUse
+from dragoman_network._state._sharing import has_conflict
 from dragoman_network._translation import _services
 from dragoman_network._translation._links import Link, label_values
 from dragoman_network._translation._rivals import Assignment
@@ -53,7 +54,7 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
             yield Consequence(text=f"network {name} would not be served: the {kind} {name} is hand-written; {advice}")
         else:
             # The command has refused an invalid Network.
-            network = translate(after[name], request.driver)
+            network = cluster.translated(after[name])
             if faults := list(_services.faults(network.spec, cluster.service_ranges)):
                 yield Consequence(text=f"network {name} would be refused: {InvalidConfig(faults)}")
                 continue
@@ -96,6 +97,14 @@ class _Cluster:
             if other and GeneratedAnnotations(other).network != name:
                 return kind.kind
         return ""
+
+    def translated(self, body: JsonObject) -> Translation:
+        """Translate a Network as the controller would, with a device of its own if a node reports a conflict."""
+        shared = translate(body, self._driver)
+        selected = self._entries_before[shared.name]
+        if has_conflict(body, shared, selected, self._driver, lambda name: name in self._conflicts):
+            return translate(body, self._driver, may_share=False)
+        return shared
 
     def rivals(self, network: Translation) -> Iterator[str]:
         """Yield the Networks that would assign the same addresses, unless their nodes or parents differ."""
@@ -187,6 +196,10 @@ class _Cluster:
         return [
             subnet for body in self._objects.list(kinds.SERVICE_CIDRS) or () for subnet in _services.ranges_in(body)
         ]
+
+    @cached_property
+    def _conflicts(self) -> set[str]:
+        return {name for report in self._survey.nodes.reports.values() for name in report.conflicts}
 
     @cached_property
     def _assignments(self) -> list[Assignment]:

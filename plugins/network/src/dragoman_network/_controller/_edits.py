@@ -29,6 +29,7 @@ from dragoman_kit.pools.versions import ENTRY_NODES_ANNOTATION
 from dragoman_kit.wording import some
 from dragoman_network._controller import _precedence, _versions
 from dragoman_network._controller._access import loses_namespace
+from dragoman_network._controller._own_devices import OwnDevices
 from dragoman_network._controller._translations import Translations
 from dragoman_network._controller._watches import NETWORKS, Watches
 from dragoman_network._state._ranges import Ranges, Wishes
@@ -69,12 +70,14 @@ class Edits:
         watches: Watches,
         objects: controllers.GeneratedObjects[str],
         translations: Translations,
+        own_devices: OwnDevices,
         grace_seconds: float,
     ) -> None:
         self._cluster = cluster
         self._watches = watches
         self._objects = objects
         self._translations = translations
+        self._own_devices = own_devices
         self._class_delay = controllers.ClassDelay[str](watches.offers, grace_seconds)
         self._ranges = Ranges(watches.pools, self._wish)
         self._edits: dict[str, _Edit] = {}
@@ -203,7 +206,8 @@ class Edits:
 
         selectors = network.device_class["spec"]["selectors"]
         is_same_link = selectors == object_at(stored.device_class, "spec").get("selectors")
-        if not is_same_link and (delay := self._class_delay.delay(name, selectors, network.entries, is_edit=False)):
+        awaited = self._own_devices.expected_entries(network) if stored.device_class else network.entries
+        if not is_same_link and (delay := self._class_delay.delay(name, selectors, awaited, is_edit=False)):
             raise Waiting("waiting for the nodes to offer it", delay)
 
         edit.is_ready = True

@@ -34,7 +34,7 @@ def rank(body: JsonObject, link: Link, stored: Stored, now: Callable[[], float],
     ``now`` returns the API server's time, and is called only for a new rank.
     """
     # A fragment keeps its rank for as long as all of its nodes have it.
-    same = stored.objects.get(("ConfigFragment", link.fragment["metadata"]["name"]))
+    same = stored.objects.get(("ConfigFragment", link.fragment_name))
     earlier = [same] if same and not FragmentAnnotations(same).is_kept else []
     earlier += [fragment for fragment in stored.in_force().fragments if _covers(fragment, link.fragment)]
     if stored.device_class and link.entry in stored.entries and stored.has_vlan_of(link.fragment):

@@ -22,13 +22,14 @@ from dragoman_kit import controllers
 from dragoman_kit.annotations import GeneratedAnnotations
 from dragoman_kit.generated import API_VERSION, COLLECTIONS
 from dragoman_kit.json_access import object_at
-from dragoman_kit.networks import KEPT_ANNOTATION
+from dragoman_kit.networks import KEPT_ANNOTATION, network_of_fragment
 from dragoman_kit.timestamps import format_time
 from dragoman_network._controller import _precedence, _versions
 from dragoman_network._controller._access import Access, is_closed
 from dragoman_network._controller._counts import Counts, is_shown_ready
 from dragoman_network._controller._coverage import Availability
 from dragoman_network._controller._edits import Edits, Waiting, is_conflict
+from dragoman_network._controller._own_devices import OwnDevices
 from dragoman_network._controller._records import Records
 from dragoman_network._controller._stalls import Stalls
 from dragoman_network._controller._translations import Translations
@@ -37,6 +38,7 @@ from dragoman_network._state import _status
 from dragoman_network._state._ranges import Overlap
 from dragoman_network._state._status import PROGRESSING, READY, Verdict
 from dragoman_network._state._stored import Objects, Stored, by_key, driver_of, has_lost_label, label_command
+from dragoman_network._translation._entries import has_shared_vlans
 from dragoman_network.spec import KIND
 from dragoman_network.translate import Translation
 
@@ -82,8 +84,13 @@ class _Reconciler:
             grace_seconds=grace_seconds,
             before_write=self.records.current,
         )
-        self._translations = Translations(request, context.driver_name, lambda: watches.service_ranges.get(None))
-        self._edits = Edits(request.cluster, watches, self._objects, self._translations, grace_seconds)
+        self._own_devices = OwnDevices(watches, context.driver_name)
+        self._translations = Translations(
+            request, context.driver_name, lambda: watches.service_ranges.get(None), self._own_devices
+        )
+        self._edits = Edits(
+            request.cluster, watches, self._objects, self._translations, self._own_devices, grace_seconds
+        )
         self._stalls = Stalls(2 * grace_seconds, lambda name, seconds: self.queue.add(name, after=seconds))
         self._counts = Counts(watches, context.logger, reconcile=self.queue.add, write=self._write_status)
         self._problem_queue = controllers.WorkQueue[str](self._report_all, context.logger)
@@ -103,6 +110,7 @@ class _Reconciler:
         watches.pools.listeners.append(self._pool_changed)
         watches.service_ranges.listeners.append(lambda _: self._add_all())
         watches.claims.listeners.append(self._claims_changed)
+        watches.conflicts.listeners.append(self._conflict_reported)
         request.metrics(lambda: generate_latest(self._counts.coverage).decode())
 
     def _ranges_changed(self, _name: str) -> None:
@@ -113,6 +121,12 @@ class _Reconciler:
         former = {other for other, rivals in self._rivals.copy().items() if name in rivals}
         for rival in former | self._watches.rivals(self._watches.assignment(name)):
             self.queue.add(rival)
+
+    def _conflict_reported(self, fragment: str) -> None:
+        """Queue a Network that may have to leave its shared device. This is called for each change of the report."""
+        name = network_of_fragment(fragment)
+        if name and name not in self._own_devices and any(map(has_shared_vlans, self._watches.stored(name).entries)):
+            self.queue.add(name)
 
     def _add_all(self) -> None:
         for name in self._watches.networks.snapshot():
@@ -163,7 +177,7 @@ class _Reconciler:
             return
         except Waiting as waiting:
             self.queue.add(name, after=waiting.seconds)
-            # A Network that only moves to a shared device works all the while.
+            # A Network that only moves to or from a shared device works all the while.
             if not (is_shown_ready(body) and stored.device_class and stored.entries != network.entries):
                 self._show(body, Verdict(PROGRESSING, str(waiting)), {})
         except controllers.NameTaken as error:

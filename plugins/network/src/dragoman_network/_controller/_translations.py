@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, RunController
 from dragoman_kit import schema
+from dragoman_network._controller._own_devices import OwnDevices
 from dragoman_network._translation import _paths, _services
 from dragoman_network.translate import Translation, translate
 
@@ -25,7 +26,9 @@ class Translations:
         request: RunController,
         driver: str,
         service_ranges: Callable[[], Iterable[Iterable[_services.Subnet]]],
+        own_devices: OwnDevices,
     ) -> None:
+        self._own_devices = own_devices
         self._service_ranges = service_ranges
         self._request = request
         self._driver = driver
@@ -45,11 +48,12 @@ class Translations:
             return known.result
         subnets = (subnet for ranges in self._service_ranges() for subnet in ranges)
         faults = list(_services.faults(known.result.spec, subnets))
-        return InvalidConfig(faults) if faults else known.result
+        return InvalidConfig(faults) if faults else self._own_devices.choose(body, known.result)
 
     def forget(self, name: str) -> None:
         """Drop a deleted Network."""
         self._versions.pop(name, None)
+        self._own_devices.forget(name)
 
     def _translate(self, body: JsonObject) -> Translation | InvalidConfig:
         try:

@@ -85,6 +85,8 @@ class Watches:
         """Networks do not wait for it, because a cluster may lack that API."""
         self.reports = Index[None, NodeCauses](lambda *_: [None])
         """All NodeReports, under the key None."""
+        self.conflicts = Index[str, NodeCauses](lambda _, report: report.conflicts)
+        """The NodeReports by the entries and fragments that have lost a conflict there."""
         self.nodes = Index[None, Node](lambda *_: [None])
         """All Nodes, under the key None. Networks are served without them too."""
 
@@ -110,7 +112,7 @@ class Watches:
                 tolerate={HTTPStatus.FORBIDDEN},
                 optional=True,
             ),
-            self._informer(_REPORTS, partial(NodeCauses.of, driver=driver), self.reports),
+            self._informer(_REPORTS, partial(NodeCauses.of, driver=driver), self.reports, self.conflicts),
         ]
         """The informers whose collections grow with the cluster."""
 

@@ -36,6 +36,11 @@ class Link:
     fragment: JsonObject
 
     @property
+    def fragment_name(self) -> str:
+        """The name of its fragment, by which a node reports that it refuses the Network."""
+        return str(self.fragment["metadata"]["name"])
+
+    @property
     def wire(self) -> tuple[str, int]:
         """The parent and the VLAN as a node reports them for the Network's pods."""
         if self.spec.type in ("macvlan", "ipvlan") and not self.spec.vlan:

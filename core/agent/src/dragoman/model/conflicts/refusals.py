@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from typing import Final, NamedTuple
 
 from dragoman_hookspecs import Problem
-from dragoman_kit.causes import not_offered
+from dragoman_kit.causes import ENTRY_CONFLICT, ON_SOME_LINKS, not_offered
 from dragoman_kit.wording import some
 
 _MOST_DETAILED: Final = 6
@@ -44,14 +44,15 @@ class Refusals:
             yield manager, _cause(manager, evidence, group)
 
     def withheld(self) -> Iterator[tuple[Problem, list[str]]]:
-        """Yield each cause with the names of the fragments that it leaves without a parent.
+        """Yield each cause with the names of its fragments. One that still has a parent ends in ``ON_SOME_LINKS``.
 
         They are not among the cause's own ``entries``, of which a report has only a few.
         """
         for (manager, evidence), group in self._groups.items():
-            yield _cause(manager, evidence, group), [each.fragment for each in group if each.is_total]
+            names = [each.fragment if each.is_total else each.fragment + ON_SOME_LINKS for each in group]
+            yield _cause(manager, evidence, group), names
 
 
 def _cause(manager: str, evidence: str, group: Iterable[Refusal]) -> Problem:
     networks = some(list(dict.fromkeys(each.network for each in group)))
-    return not_offered("EntryConflict", f"{manager} devices of network {networks} are not offered", evidence)
+    return not_offered(ENTRY_CONFLICT, f"{manager} devices of network {networks} are not offered", evidence)

@@ -26,7 +26,7 @@ from dragoman.settings import Settings
 from dragoman.settings.installed import Installed
 from dragoman.settings.kinds import FRAGMENTS_POOL
 from dragoman_hookspecs import Allocation, Device, DeviceManager, Inventory, Problem
-from dragoman_kit.causes import not_offered
+from dragoman_kit.causes import ENTRY_CONFLICT, not_offered
 from dragoman_kit.entries import ATTRIBUTE
 from dragoman_kit.networks import DefinitionEntry, may_serve_several, shares_vlans
 from dragoman_kit.reports import ReportedProblem
@@ -136,7 +136,7 @@ class Placement:
         return self._last_result
 
     def refused_fragments(self) -> dict[str, ReportedProblem]:
-        """Return why Networks have no usable parent according to the last ``adjust``, by the fragment's name."""
+        """Return why Networks have lost parents according to the last ``adjust``, by the fragment's name."""
         refused: dict[str, ReportedProblem] = {}
         for cause, names in self._refusals.withheld():
             refused |= dict.fromkeys(names, devices_not_offered(cause.evidence, facts_of(cause)))
@@ -207,7 +207,7 @@ class Placement:
         manager, entry = key
         added = self._added[key]
         headline = f"{manager} devices of {added.origin or added.fragments[0].title} are not offered"
-        return not_offered("EntryConflict", headline, evidence, entries=[entry])
+        return not_offered(ENTRY_CONFLICT, headline, evidence, entries=[entry])
 
     def _listing(
         self, manager: str, listed: Inventory, kept: Sequence[Device], conflicts: Sequence[Problem]
