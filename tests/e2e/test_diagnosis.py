@@ -1,13 +1,21 @@
 """Each cause for which no node offers a network is named alike, in whichever form the network is written."""
 
+import asyncio
 import json
 import subprocess
 import sys
 import time
 
 import pytest
+from click.testing import CliRunner
 
+from dragoman.kube.blocking_client import connected
+from dragoman.kube.client.access import Access
+from dragoman_connectivity._command import command as connectivity
 from dragoman_testkit.objects import DRIVER
+from dragoman_testkit.sandbox.apiserver import ApiServer
+from dragoman_testkit.sandbox.apiserver.resources import Resource
+from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
 from tests.e2e.setups.terminal import terminal
 
 pytestmark = [pytest.mark.kernel, pytest.mark.variation]
@@ -61,6 +69,8 @@ def as_fragment(name, type="macvlan", parent="eth1", mtu=None, rack=None):  # no
 
 FORMS = {"network": as_network, "definition": as_definition, "fragment": as_fragment}
 COMMANDS = ("explain", "status --cluster", "config check --cluster")
+JOBS = Resource(group="batch", version="v1", kind="Job", plural="jobs", namespaced=True)
+READ_BY_CONNECTIVITY = ("nodes", "slices", "classes", "configfragments", "nodereports")
 
 
 def dragoman(node, *words):
@@ -76,11 +86,28 @@ def statements(node, command):
     return [*(problem["message"] for problem in view["problems"]), *view["notes"]]
 
 
-def unnamed(lines):
+async def connectivity_statements(bodies):
+    """Return what ``connectivity`` says of each Network. It refuses the sandbox, so it gets a copy of the objects."""
+    async with ApiServer(extra=(*EXTRA_KINDS, JOBS)) as api:
+        for body in bodies:
+            metadata = {key: body["metadata"].get(key) or {} for key in ("name", "labels", "annotations")}
+            created = api.create(body | {"metadata": metadata})
+            if "status" in body:
+                api.update_status(created | {"status": body["status"]})
+
+        command = connectivity(lambda *_: connected(Access(server=api.url), manager="tests"))
+        lines = []
+        for name in (f"network-{cause}" for cause in CAUSES):
+            result = await asyncio.to_thread(CliRunner().invoke, command, [name])
+            lines.append(f"{name}: {result.stdout} {result.exception}")
+        return lines
+
+
+def unnamed(lines, forms=tuple(FORMS)):
     """Return the cells of the table for which no line has both the network and its cause."""
     return [
         (form, cause)
-        for form in FORMS
+        for form in forms
         for cause, (_, words) in CAUSES.items()
         if not any(all(word in line for word in (f"{form}-{cause}", *words)) for line in lines)
     ]
@@ -107,3 +134,9 @@ def test_all_commands_name_the_same_cause_in_all_forms():
             while missing := unnamed(lines := statements(node, command)):
                 assert time.monotonic() < deadline, (command, missing, lines)
             assert not [line for line in lines if "which no device has" in line]
+        with_status = [body for kind in (*READ_BY_CONNECTIVITY, "networks") for body in node.items(kind)]
+
+    # A user who may not read the Network gets the same cause.
+    for bodies in (with_status, [body for body in with_status if body["kind"] != "Network"]):
+        lines = asyncio.run(connectivity_statements(bodies), loop_factory=asyncio.new_event_loop)
+        assert not unnamed(lines, ["network"]), lines

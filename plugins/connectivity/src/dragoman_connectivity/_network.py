@@ -59,6 +59,8 @@ class Network:
     """The name of a Network or class, or ``namespace/name`` of a definition."""
     device_class: str
     """For a definition, the class that was generated from it."""
+    is_network: bool = False
+    """Whether the class is generated from a Network."""
     selectors: Sequence[str] = ()
     parameters: JsonObject = field(default_factory=dict)
     pool: Pool | None = None
@@ -188,6 +190,7 @@ def _of_class(cluster: Cluster, name: str, device_class: JsonObject, driver: str
     return Network(
         name=name,
         device_class=device_class["metadata"]["name"],
+        is_network=bool(annotation(device_class, NETWORK_ANNOTATION)),
         selectors=[selector["cel"]["expression"] for selector in spec.get("selectors") or () if selector.get("cel")],
         parameters=parameters,
         pool=pool,

@@ -4,7 +4,7 @@ The published devices also show some faults before a packet is sent, such as unh
 """
 
 import contextlib
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
@@ -12,6 +12,7 @@ from dragoman_allocator.cel import Environment
 from dragoman_allocator.decode import decode_list
 from dragoman_allocator.errors import AllocatorError
 from dragoman_allocator.objects import Device, ResourceSlice
+from dragoman_connectivity import _absences
 from dragoman_connectivity._api import MissingRight, Resource
 from dragoman_connectivity._model import FaultKind, NetworkFinding, grouped, natural
 from dragoman_connectivity._network import Network
@@ -19,8 +20,11 @@ from dragoman_connectivity._words import listed
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject
 from dragoman_kit.causes import NodeCauses
 from dragoman_kit.commands.kinds import NODE_REPORTS, NODES, RESOURCE_SLICES
+from dragoman_kit.offers import Absence, Lack, Words
 
 _SEE_STATUS: Final = "'dragoman status --cluster' shows why"
+_MAX_CAUSES: Final = 3
+"""A cause may name a node's own hardware, so it can differ on every node."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -37,36 +41,58 @@ class Offer:
     """The name and the MTU of a parent that is too small for the network."""
 
 
-def offers(cluster: Cluster, network: Network, driver: str, only: Collection[str]) -> dict[str, Offer]:
-    """Return the nodes that offer the network, or those in ``only``. Raises ``DragomanError`` if there is none."""
+def offers(
+    cluster: Cluster, network: Network, driver: str, only: Collection[str], say: Callable[[str], object]
+) -> dict[str, Offer]:
+    """Return the nodes that offer the network, or those in ``only``. Raises ``DragomanError`` if there is none.
+
+    A node that has the devices and refuses the network does not offer it. ``say`` gets a line about such nodes.
+    """
+    slices = Resource(cluster, RESOURCE_SLICES).list(fields={"spec.driver": driver})
     devices: dict[str, dict[str, Device]] = {}
-    for node, device in _matching(cluster, network, driver):
+    for node, device in _matching(slices, network, driver):
         devices.setdefault(node, {})[device.name] = device
 
+    nodes = Resource(cluster, NODES).list()
+    absences = _absences.of_network(cluster, network, driver, slices, nodes)
+    refusals = [part for absence in absences if absence.lack is Lack.WITHHELD and (part := absence.among(devices))]
+    refusing = {node for refusal in refusals for node in refusal.nodes}
+
     by_node = {}
-    for body in Resource(cluster, NODES).list():
+    for body in nodes:
         name, labels = body["metadata"]["name"], body["metadata"].get("labels") or {}
         has_label = network.node_label is None or network.node_label in labels.items()
-        if name in devices and has_label:
+        if name in devices and has_label and name not in refusing:
             by_node[name] = _offer(body, devices[name], network, driver)
-
+    if not by_node and absences:
+        raise DragomanError(f"network {network.name} cannot be tested: {'; '.join(_summaries(network, absences))}")
     if not by_node:
-        why = f"{_SEE_STATUS} devices are missing"
-        if network.status:
-            why = f"its status is '{network.status}'; {why}"
-        if devices and network.node_label:
-            why = f"no node with its devices has the label {'='.join(network.node_label)}"
-        raise DragomanError(f"no node offers {network.name}: {why}")
+        raise DragomanError(f"no node offers {network.name}: {_why_none(network, has_devices=bool(devices))}")
 
     names = sorted(by_node, key=natural)
     if without_offer := [name for name in only if name not in by_node]:
-        raise DragomanError(f"{network.name} is not offered by {listed(without_offer)}, but by {listed(names)}")
+        causes = _summaries(network, (absence.among(without_offer) for absence in absences))
+        message = f"{network.name} is not offered by {listed(without_offer)}, but by {listed(names)}"
+        raise DragomanError("; ".join([message, *causes]))
+    for refusal in () if only else refusals:
+        say(f"Skipping {listed(refusal.nodes)}, where no pod of {network.name} would start: {refusal.why}.")
     return {name: by_node[name] for name in names if not only or name in only}
 
 
-def _matching(cluster: Cluster, network: Network, driver: str) -> Iterator[tuple[str, Device]]:
+def _why_none(network: Network, *, has_devices: bool) -> str:
+    if has_devices and network.node_label:
+        return f"no node with its devices has the label {'='.join(network.node_label)}"
+    why = f"{_SEE_STATUS} devices are missing"
+    return f"its status is '{network.status}'; {why}" if network.status else why
+
+
+def _summaries(network: Network, absences: Iterable[Absence | None]) -> list[str]:
+    words = Words(title=f"network {network.name}", link_key="parent")
+    return [absence.summary(words) for absence in absences if absence][:_MAX_CAUSES]
+
+
+def _matching(slices: Sequence[JsonObject], network: Network, driver: str) -> Iterator[tuple[str, Device]]:
     """Yield each device that the network's selectors match, with its node."""
-    slices = Resource(cluster, RESOURCE_SLICES).list(fields={"spec.driver": driver})
     try:
         programs = list(map(Environment().compile, network.selectors))
         for resource_slice in decode_list(ResourceSlice, list(slices)):

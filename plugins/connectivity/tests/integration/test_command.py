@@ -15,6 +15,7 @@ from dragoman_testkit.sandbox.apiserver.resources import Resource
 DRIVER = "net.dragoman.dev"
 KINDS = [
     Resource(group="dragoman.dev", version="v1alpha1", kind="NodeReport", plural="nodereports"),
+    Resource(group="dragoman.dev", version="v1alpha1", kind="ConfigFragment", plural="configfragments"),
     Resource(group="batch", version="v1", kind="Job", plural="jobs", namespaced=True),
     Resource(group="apps", version="v1", kind="DaemonSet", plural="daemonsets", namespaced=True),
     Resource(group="dragoman.dev", version="v1alpha1", kind="AddressPool", plural="addresspools"),
@@ -229,6 +230,48 @@ async def test_unhealthy_devices_are_a_fault_with_the_cause_that_the_node_report
         server.faults.forbid("nodereports")
     result = await run(server, "storage", "--node=node-4")
     assert (result.exit_code, cause in result.stdout.splitlines()[0]) == (3, True)
+
+
+def add_refused_network(server, refused_vlan):
+    """Add a Network in VLAN 7 on node-4 and node-5. node-5 refuses its fragment of one VLAN, and keeps the device."""
+    entry, of_network = "network-shared-vlans-macvlan-0123456789", {"network.dragoman.dev/network": "lan"}
+    generated = device_class("lan", vlan=7)
+    generated["metadata"]["annotations"] = of_network
+    generated["spec"]["selectors"] = [
+        {"cel": {"expression": f'device.attributes["{DRIVER}"].?entry.orValue("") == "{entry}"'}}
+    ]
+    server.create(generated)
+
+    spec = {"spec": {"deviceManagerConfigs": {"macvlan": {"ifaces": [{"name": entry, "parentIfName": "eth4"}]}}}}
+    for vlan in (7, 8):
+        metadata = {"annotations": of_network | {"network.dragoman.dev/vlan": str(vlan)}}
+        server.create(
+            manifest("dragoman.dev/v1alpha1", "ConfigFragment", f"network.lan.{vlan:010}", metadata, spec=spec)
+        )
+
+    refusal = {"cause": "its VLAN is used by network blue", "entries": [f"network.lan.{refused_vlan:010}"]}
+    for node, withheld in (("node-4", []), ("node-5", [refusal])):
+        add_node(server, node, attributes={"parentIfName": {"string": "eth4"}, "entry": {"string": entry}})
+        report = manifest("dragoman.dev/v1alpha1", "NodeReport", node, spec={"driver": DRIVER, "nodeName": node})
+        server.update_status(server.create(report) | {"status": {"withheld": withheld}})
+
+
+async def test_a_node_that_refuses_a_network_is_skipped_although_it_has_the_device(server):
+    add_refused_network(server, refused_vlan=7)
+    skipped, announcement, _ = (await run(server, "lan", "--dry-run")).stderr.splitlines()
+    assert skipped == "Skipping node-5, where no pod of lan would start: its VLAN is used by network blue."
+    assert announcement.startswith("Testing lan on 1 node ")
+
+    error = str((await run(server, "lan", "--node=node-5")).exception)
+    assert error == "lan is not offered by node-5, but by node-4; on node node-5, its VLAN is used by network blue"
+
+
+@pytest.mark.parametrize(("refused_vlan", "forbidden"), [(8, ""), (7, "configfragments"), (7, "nodereports")])
+async def test_no_node_is_skipped_for_another_version_or_without_an_optional_right(server, refused_vlan, forbidden):
+    add_refused_network(server, refused_vlan)
+    if forbidden:
+        server.faults.forbid(forbidden)
+    assert (await run(server, "lan", "--dry-run")).stderr.startswith("Testing lan on 2 nodes")
 
 
 async def test_a_parent_below_the_networks_mtu_is_a_fault(server):
