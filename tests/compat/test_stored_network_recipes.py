@@ -41,6 +41,10 @@ async def test_recreated_pods_get_their_addresses_and_the_same_networks_are_read
             await harness.running(*PODS)
             ready = ready_networks(stored.all("Network"))
             await harness.until(lambda: ready_networks(harness.api.list("networks")) == ready, f"{ready} are ready")
+            await harness.until(
+                lambda: "shared-vlans" not in str(harness.api.get("deviceclasses", "rival")["spec"]),
+                "the Network that the node refuses has a device of its own",
+            )
 
         for name in ("hub", "db-1", "agent"):
             was, link = records(stored.node)[name].attached, harness.pod_links(name)[PODS[name]]
