@@ -95,6 +95,8 @@ class ArgoCd:
         self._api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": _NAMESPACE}})
         labels = {"app.kubernetes.io/part-of": "argocd"}
         self._api.create({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "argocd-cm", "labels": labels}})
+        patch = f"--patch-file={helm.DEPLOY / 'examples/argo-cd/health.yaml'}"
+        self.site.node.kubectl("patch", "configmap", "argocd-cm", f"--namespace={_NAMESPACE}", "--type=merge", patch)
         secret = {"metadata": {"name": "argocd-secret", "labels": labels}, "stringData": {"server.secretkey": "test"}}
         self._api.request("POST", f"/api/v1/namespaces/{_NAMESPACE}/secrets", secret)
         anything = {
