@@ -38,6 +38,9 @@ class IdleAgent:
     async def complete(self, parameters: JsonObject) -> JsonObject:
         return parameters
 
+    async def discover(self) -> list[str]:
+        return []
+
     async def container_blockers(self, sandbox: Sandbox, seconds: float) -> Sequence[str]:
         return ()
 

@@ -8,7 +8,17 @@ from collections.abc import Callable, Sequence
 
 from dragoman.model.claims.sandboxes import LinkInPod
 from dragoman.model.devices.host_links import Topology
-from dragoman_hookspecs import Attached, DeviceError, ForeignLink, JsonObject, Link, LinkMissing, Netns, Record
+from dragoman_hookspecs import (
+    Attached,
+    DeviceError,
+    ForeignLink,
+    JsonObject,
+    Link,
+    LinkMissing,
+    Netns,
+    Parameters,
+    Record,
+)
 
 
 class _HeldNamespaces:
@@ -166,6 +176,11 @@ class MemoryLinks:
         return False
 
     async def stop_ipv6_forwarding(self, netns: Netns) -> None:
+        """Do nothing, for the same reason."""
+
+    async def close_cluster(
+        self, netns: Netns, interface: str, networks: Sequence[str], links: Sequence[Parameters]
+    ) -> None:
         """Do nothing, for the same reason."""
 
     def host_addresses(self) -> tuple[str, ...]:

@@ -12,7 +12,7 @@ import hashlib
 import ipaddress
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Annotated, Any, Literal
+from typing import Annotated, Any, ClassVar, Literal
 
 from dragoman_hookspecs.devices import AttributeValue, Device
 from dragoman_hookspecs.interface import Ethtool, Neighbour, RateLimit, ReportAs, Rule, Vrf
@@ -302,6 +302,9 @@ class Attached:
 class AssignedAddresses:
     """An address provider's answer. It is stored with the allocation and added to the device's parameters."""
 
+    REMOTE_METRIC: ClassVar[int] = 20_000_000
+    """The metric of ``remote_routes``. Any other route of the pod to the same subnet comes first, so none clashes."""
+
     addresses: tuple[str, ...] = ()
     """Each with a prefix length (``192.0.2.17/24``)."""
     routes: tuple[Route, ...] = ()
@@ -331,6 +334,20 @@ class AssignedAddresses:
     is_mac_unproven: bool = False
     """Whether the addresses outlast the pod, and no link of this cluster has had them yet. Another cluster may then use
     them with the same MAC, so the link probes from another one."""
+    remote_subnets: tuple[str, ...] | None = None
+    """The subnets that the link's network has on other nodes, and for which the source knows no router. None if the
+    provider does not report them."""
+
+    def remote_routes(self, routes: Sequence[Route]) -> list[Route]:
+        """Return a route on the link to each of ``remote_subnets`` that none of the link's ``routes`` contains."""
+        if not self.remote_subnets:
+            return []
+        routed = [route.network for route in routes if not route.normalised().table]
+        return [
+            Route(destination=str(subnet), metric=self.REMOTE_METRIC)
+            for subnet in map(ipaddress.ip_network, self.remote_subnets)
+            if not any(subnet[0] in other and subnet[-1] in other for other in routed)
+        ]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -358,6 +375,14 @@ class Safeguards:
     """Whether to raise ``AddressConflict`` instead of using an address that another machine has."""
     no_advertised_default: bool = False
     """Whether the link ignores the default route in IPv6 router advertisements."""
+    prefers_assigned_ipv6: bool = False
+    """Whether the pod sends from an assigned IPv6 address rather than from an autoconfigured one of its subnet."""
+    routes_ipv6_multicast: bool = False
+    """Whether a route to IPv6 multicast groups outranks the one that the kernel gives every link."""
+    is_router_confined: bool = False
+    """Whether ``AssignedAddresses.forwarding`` makes the pod a router between its links, and not into the cluster."""
+    cluster_networks: tuple[str, ...] = ()
+    """The cluster's networks for such a router, unless the parameter ``clusterNetworks`` has them."""
     attempt: ProbeAttempt | None = None
     """Set in ``attach_device`` if the link is to probe."""
 

@@ -267,6 +267,9 @@ class AttachLink:
     the pod may be running, so a plugin should do what it can instead of refusing the link."""
     emit_event: Callable[[PodEvent], None] = lambda _: None
     """Adds an event for the pod, which core writes if the hook succeeds. In ``plan_link`` it does nothing."""
+    routed: tuple[str, ...] = ()
+    """In ``plan_link`` of a router's forwarding link: the subnets and route destinations of its other such links. A
+    router is a pod to which a Network's item of ``fixed`` gives ``forwarding``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

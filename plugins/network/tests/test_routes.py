@@ -126,3 +126,10 @@ def test_a_route_to_nowhere_and_a_contradiction_are_refused(spec, error):
 def test_only_what_takes_the_api_server_or_dns_is_refused(spec, path):
     faults = _services.faults(translated(spec).spec, map(ip_network, ["10.96.0.0/12", "fd00:96::/108"]))
     assert [fault.path for fault in faults] == ([path] if path else [])
+
+
+@pytest.mark.parametrize("source", [{"ranges": [V4, V6], "gateways": ["192.0.2.1", "2001:db8::1"]}, {"dhcp": True}])
+def test_a_multicast_route_has_only_the_gateway_that_it_names(source):
+    routes = [{"destination": each} for each in ("224.0.0.0/4", "239.1.1.1/32", "255.255.255.255/32", "ff05::/16")]
+    routes.append({"destination": "232.0.0.0/8", "gateway": "192.0.2.1"})
+    assert translated(source | {"routes": routes}).parameters["routes"] == routes

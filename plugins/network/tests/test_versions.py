@@ -1,9 +1,12 @@
 """Which pods that were placed before an edit may have the edited pool's addresses."""
 
+import json
+
 import pytest
 
+from dragoman_kit.annotations import SERVED_ANNOTATION
 from dragoman_kit.generated import annotation
-from dragoman_kit.pools.versions import SUPERSEDED_ANNOTATION, class_digest
+from dragoman_kit.pools.versions import SUPERSEDED_ANNOTATION, class_digest, digest
 from dragoman_network._controller._versions import marked_pool
 from dragoman_network._state._stored import Stored, by_key
 from dragoman_network.translate import translate
@@ -53,3 +56,19 @@ def test_the_class_in_force_is_superseded_by_a_pool_that_replaces_a_missing_one(
     old, new = (translate({"metadata": {"name": "lan"}, "spec": spec}, "d") for spec in specs)
     pool = marked_pool(new.pool, new, Stored("lan", by_key(old.device_class)))
     assert annotation(pool, SUPERSEDED_ANNOTATION) == class_digest(old.entries[0], old.parameters)
+
+
+def test_the_class_in_which_0_1_9_gave_multicast_a_gateway_outlasts_the_upgrade_and_a_wider_range():
+    spec = LAN | {"gateways": ["192.0.2.1"], "routes": [{"destination": "224.0.0.0/4"}]}
+    specs = spec, spec | {"ranges": ["192.0.2.0/24"]}
+    upgraded, widened = (translate({"metadata": {"name": "lan"}, "spec": each}, "d") for each in specs)
+    routes = [{"destination": "224.0.0.0/4", "gateway": "192.0.2.1"}]
+    old_class = class_digest(upgraded.entries[0], upgraded.parameters | {"routes": routes})
+    pool = marked_pool(upgraded.pool, upgraded, Stored("lan", {}))
+    ((_, link, _),) = json.loads(annotation(pool, SERVED_ANNOTATION))
+    pool["metadata"]["annotations"][SERVED_ANNOTATION] = json.dumps([[old_class, link, digest(routes)]])
+
+    for version in (upgraded, widened):
+        pool = marked_pool(version.pool, version, Stored("lan", by_key(pool)))
+        assert old_class in annotation(pool, SERVED_ANNOTATION)
+        assert not annotation(pool, SUPERSEDED_ANNOTATION)

@@ -7,11 +7,13 @@ from dragoman.model.allocations.safeguards import safeguards_of
 from dragoman.model.allocations.states import AllocationState
 from dragoman_hookspecs import Device, Link, Parameters, Prepared, Safeguards
 
+ROUTING = {"prefers_assigned_ipv6": True, "routes_ipv6_multicast": True, "is_router_confined": True}
+
 
 @pytest.mark.parametrize(
     ("device_class", "entry", "expected"),
     [
-        ("lan", "network-sriov-0123456789", Safeguards(probe=True, no_advertised_default=True)),
+        ("lan", "network-sriov-0123456789", Safeguards(probe=True, no_advertised_default=True, **ROUTING)),
         ("fast", "vfs", None),
         ("multus.shop.lan", "network-a-0123456789", None),  # a VF of the extended resource network_a
     ],

@@ -42,6 +42,7 @@ class _Addresses(_Part, frozen=True):
     addresses: tuple[str, ...] = ()
     gateways: tuple[str, ...] = ()
     routes: Any = None
+    remote_subnets: tuple[str, ...] | None = msgspec.field(default=None, name="remote_subnets")
     needs_link: bool = msgspec.field(default=False, name="needs_link")
     state: JsonObject = msgspec.field(default_factory=dict)
 

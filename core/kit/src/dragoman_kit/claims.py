@@ -5,7 +5,15 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from ipaddress import ip_interface
 
-from dragoman_hookspecs import AllocatedNetwork, JsonObject, Route, merge_parameters, select_parameters, values
+from dragoman_hookspecs import (
+    AllocatedNetwork,
+    AssignedAddresses,
+    JsonObject,
+    Route,
+    merge_parameters,
+    select_parameters,
+    values,
+)
 from dragoman_kit import allocated_networks, entries
 from dragoman_kit._status_data import StatusData
 from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
@@ -93,7 +101,11 @@ class ReportedDevice:
         provided = [route for route in from_provider if (route.destination, route.table) not in replaced]
         # The agent leaves out the routes through the link's own address, except for a Multus definition.
         own = () if "reportAs" in self.parameters else {address.partition("/")[0] for address in self.ips}
-        return tuple(route for route in dict.fromkeys((*subnets, *provided, *written)) if route.gateway not in own)
+        routes = [route for route in dict.fromkeys((*subnets, *provided, *written)) if route.gateway not in own]
+        if provider_answer:
+            with contextlib.suppress(ValueError):
+                routes += AssignedAddresses(remote_subnets=provider_answer.remote_subnets).remote_routes(routes)
+        return tuple(routes)
 
     @property
     def learns_routes(self) -> bool:

@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import StrEnum
+from ipaddress import IPv4Network, IPv6Network
 from typing import ClassVar, Final
 
 from dragoman_hookspecs import Device, JsonObject
@@ -37,6 +38,7 @@ __all__ = [
     "network_of_fragment",
     "numa_token",
     "shares_vlans",
+    "stays_on_link",
 ]
 
 STATUS_ANNOTATION: Final = "multus.dragoman.dev/status"
@@ -99,6 +101,11 @@ def network_of_fragment(name: str) -> str:
     """Return the Network in a name that ``network_fragment_name`` has returned, or ""."""
     named = _NETWORK_FRAGMENT.fullmatch(name)
     return named[1] if named else ""
+
+
+def stays_on_link(destination: IPv4Network | IPv6Network) -> bool:
+    """Return whether a Network's route to it takes none of the ``gateways``: it is multicast or 255.255.255.255."""
+    return destination.is_multicast or destination == IPv4Network("255.255.255.255")
 
 
 class NetworkState(StrEnum):

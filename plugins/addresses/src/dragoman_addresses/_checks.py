@@ -245,7 +245,8 @@ def _warnings(pool: Pool) -> Iterator[ConfigWarning]:
             other.gateway for other in pool.subnets if other.family == subnet.family and other.network != network
         )
         if pool.group_by and is_routed and not subnet.gateway:
-            yield ConfigWarning(path, "has no gateway, so its pods do not reach the other groups over the link")
+            effect = "reach only the groups on their own wire" if pool.of_network else "do not reach the other groups"
+            yield ConfigWarning(path, f"has no gateway, so its pods {effect} over the link")
         # Warn of a gateway that is the network or the broadcast address. A /31 has neither (RFC 3021). IPv6 is left
         # out, because there the first address is the routers' anycast address.
         has_broadcast_address = ipset.family(network.start) == 4 and len(network) > 2

@@ -11,6 +11,7 @@ import functools
 import json
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
+from ipaddress import IPv4Network, IPv6Network
 
 from dragoman_addresses import _shared_wires
 from dragoman_addresses._shared_wires import WiredRange
@@ -59,8 +60,8 @@ class Pool:
     """The addresses of ``fixed``. They are not ``usable``."""
     group_by: str = ""
     """The key of the node label that decides from which subnets a node assigns."""
-    remote_subnets: tuple[range, ...] = ()
-    """Once the pool is narrowed to a node's group: the other groups' subnets, which lie behind the gateway."""
+    remote_subnets: tuple[IPv4Network | IPv6Network, ...] = ()
+    """Once the pool is narrowed to a node's group: the other groups' subnets."""
     entry_nodes: Mapping[str, LabelRequirement | None] | None = None
     """If the groups of its Network have ranges: the condition on the nodes of each entry."""
     empty_values: tuple[Fault, ...] = ()
@@ -164,7 +165,7 @@ class Pool:
 
     def _remote_routes(self, subnet: Subnet, written: Iterable[Route]) -> list[Route]:
         """Return a route to each remote subnet of this one's IP family, unless the pool has its own."""
-        remote = [ipset.cidr(each) for each in self.remote_subnets if ipset.family(each.start) == subnet.family]
+        remote = [str(each) for each in self.remote_subnets if each.version == subnet.family]
         if not (remote and subnet.gateway):
             return []
         covered = {str(route.network) for route in written if not route.normalised().table}

@@ -330,3 +330,35 @@ def test_after_a_change_of_parent_the_new_one_is_blamed():
     (problem,) = reported(claim, large, on_parent(1500))
     assert "raise the MTU of eth1" in problem.advice
     assert "eth0" not in problem.advice
+
+
+MULTICAST = {"destination": "224.0.0.0/4"}
+THROUGH_ROUTER = MULTICAST | {"gateway": "192.0.2.1"}
+
+
+@pytest.mark.parametrize("is_in_pool", [False, True])
+@pytest.mark.parametrize(
+    ("had", "now", "is_outdated"),
+    [(THROUGH_ROUTER, MULTICAST, False), (MULTICAST, MULTICAST, False), (MULTICAST, THROUGH_ROUTER, True)],
+)
+def test_the_gateway_that_0_1_9_gave_a_multicast_route_makes_no_pod_outdated(is_in_pool, had, now, is_outdated):
+    answer = assigned() | {"routes": [had] if is_in_pool else []}
+    claim = running(POOL | {"routes": [] if is_in_pool else [had]}, had=OF_NETWORK, addresses=answer)
+    device_class = nic(POOL | {"routes": [] if is_in_pool else [now]})
+    assert bool(kept(claim, device_class, pool(SMALL, routes=[now] if is_in_pool else []))) == is_outdated
+
+
+@pytest.mark.parametrize(
+    ("remote", "routes", "expected"),
+    [
+        (None, [], ""),  # An agent of 0.1.9 has prepared it.
+        (["10.2.0.0/24"], [], ""),
+        ([], [{"destination": "10.0.0.0/8"}], ""),
+        ([], [], "routes none (new pods get 10.2.0.0/24)"),
+    ],
+)
+def test_only_a_further_group_without_gateways_makes_a_pod_outdated(remote, routes, expected):
+    answer = assigned() | {"gateways": [], "routes": routes, "remote_subnets": remote}
+    ranges = {"cidr": SMALL["cidr"], "group": ["a"]}, {"cidr": "10.2.0.0/24", "group": ["b"]}
+    claim = running(POOL, had=OF_NETWORK, addresses=answer)
+    assert kept(claim, nic(POOL), pool(*ranges, groupBy="rack", routes=routes)) == expected

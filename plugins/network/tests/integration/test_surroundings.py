@@ -168,9 +168,9 @@ async def test_a_stored_network_that_is_refused_now_keeps_the_objects_of_its_pod
         ("10.1.0.100-10.1.0.199/24", {}, False),
     ],
 )
-def test_groups_without_routes_to_each_other_get_a_note_since_sites_may_be_apart_on_purpose(second, more, is_noted):
+def test_groups_without_routes_to_each_other_get_a_note_since_they_may_share_a_wire(second, more, is_noted):
     groups = [{"values": ["a"], "ranges": ["10.1.0.10-10.1.0.99/24"]}, {"values": ["b"], "ranges": [second]}]
     spec = {"type": "macvlan", "parent": "eth1", "groupBy": "rack", "groups": groups} | more
     body = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "Network", "metadata": {"name": "lan"}, "spec": spec}
     result = CliRunner().invoke(main, ["config", "check", "--strict", "-"], yaml.safe_dump(body))
-    assert (result.exit_code, "no route to the other groups" in result.output) == (0, is_noted)
+    assert (result.exit_code, "seeks the other groups on its own wire" in result.output) == (0, is_noted)

@@ -2,7 +2,8 @@
 
 Both parameters keep a claim's routes from taking over the pod's traffic within the cluster, so they need its networks:
 the Service ranges, the pod ranges, and the addresses of the API servers and of this node. These are added to the
-claim's parameter ``clusterNetworks``, and are read only when a claim needs them.
+claim's parameter ``clusterNetworks``, and are read only when a claim needs them. A pod that is its Network's router
+needs them too.
 """
 
 import asyncio
@@ -66,9 +67,15 @@ class NetworkFinder:
         configured = parameters.get("clusterNetworks") or []
         # ``keepClusterRoutes`` cannot work without any networks, so it needs the lists unless the user has named some.
         required = keeps_routes and not configured
+        with_pod_ranges = keeps_routes or _has_specific_routes(parameters)
+        found = await self.discover(required=required, with_pod_ranges=with_pod_ranges)
+        return parameters | {"clusterNetworks": list(dict.fromkeys([*configured, *found]))}
+
+    async def discover(self, *, required: bool = False, with_pod_ranges: bool = True) -> list[str]:
+        """Return the cluster's networks. Unless ``required``, forbidden lists are skipped. Raises ``DragomanError``."""
         services = await self._list(_SERVICE_CIDRS, {}, required=required)
         nodes: Sequence[_Item] = ()
-        if keeps_routes or _has_specific_routes(parameters):
+        if with_pod_ranges:
             nodes = await self._list(_NODES, {"limit": str(_SAMPLED_NODES)}, required=required)
 
         facts = self._facts()
@@ -80,8 +87,7 @@ class NetworkFinder:
             *(address for address, _ in facts.backends),
             *facts.addresses,
         ]
-        normalized = (str(ipaddress.ip_network(network, strict=False)) for network in discovered)
-        return parameters | {"clusterNetworks": list(dict.fromkeys([*configured, *normalized]))}
+        return [str(ipaddress.ip_network(network, strict=False)) for network in discovered]
 
     async def _list(self, path: str, query: dict[str, str], *, required: bool) -> Sequence[_Item]:
         """Return a cached list. Unless it is ``required``, it is empty if the kind is not served or is forbidden."""

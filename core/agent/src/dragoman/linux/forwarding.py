@@ -1,17 +1,18 @@
-"""Reads and turns off the IPv4 forwarding of a pod's link, and the IPv6 forwarding of a pod.
+"""Reads, turns off and limits the IPv4 forwarding of a pod's link, and the IPv6 forwarding of a pod.
 
 IPv4 uses netlink, which also works where /proc/sys is read-only. For IPv6 the kernel offers only the sysctl.
 """
 
 import socket
 import struct
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
-from dragoman_hookspecs import Netns
+from dragoman_hookspecs import Netns, Parameters
 from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink, nlattr, step
+from dragoman_kit.pod._routing import forwarded
 
 _IFLA_INET_CONF = 1
 _IPV4_DEVCONF_FORWARDING = 1
@@ -53,6 +54,12 @@ def turn_off_ipv6(namespace: Netns, proc: Path) -> None:
         netns.entered(handle),
     ):
         (proc / _IPV6_SWITCH).write_bytes(b"0")
+
+
+def close_cluster(namespace: Netns, interface: str, networks: Sequence[str], links: Sequence[Parameters]) -> None:
+    """Keep the pod from forwarding from this link over ``eth0`` into the cluster's networks. Raises ``DeviceError``."""
+    with _inside(namespace, f"keep the packets of link {interface} out of the cluster's networks") as inside:
+        forwarded.close_cluster(inside, interface, networks, links)
 
 
 @contextmanager

@@ -20,7 +20,7 @@ from dragoman.linux.link_events import Removed, watch_removed_links
 from dragoman.linux.topology import read_topology
 from dragoman.model.claims.sandboxes import LinkInPod
 from dragoman.model.devices.host_links import Topology
-from dragoman_hookspecs import Attached, DeviceError, HostPaths, JsonObject, Link, Netns, Record
+from dragoman_hookspecs import Attached, DeviceError, HostPaths, JsonObject, Link, Netns, Parameters, Record
 from dragoman_kit import netns, pod
 from dragoman_kit.host import HostView, host_addresses
 from dragoman_kit.netlink import Netlink, step, wire
@@ -154,6 +154,12 @@ class HostLinks:
     async def stop_ipv6_forwarding(self, namespace: Netns) -> None:
         """Turn off IPv6 forwarding in a pod, on all its links. Raises ``DeviceError``."""
         await self._run(forwarding.turn_off_ipv6, namespace, self._host.proc)
+
+    async def close_cluster(
+        self, namespace: Netns, interface: str, networks: Sequence[str], links: Sequence[Parameters]
+    ) -> None:
+        """Keep a pod from forwarding from the link of this name into the cluster's networks. Raises ``DeviceError``."""
+        await self._run(forwarding.close_cluster, namespace, interface, networks, links)
 
     async def topology(self, *, other_namespaces: bool = True) -> Topology:
         """Read the host's links and what uses them. Raises ``DeviceError``.

@@ -54,6 +54,9 @@ class ClusterNetworks(Protocol):
     async def complete(self, parameters: JsonObject) -> JsonObject:
         """Return a device's parameters with those ranges, if its routes need them. Raises ``DragomanError``."""
 
+    async def discover(self) -> list[str]:
+        """Return those of the ranges that the agent may read. Raises ``DragomanError``."""
+
 
 class Runtime(Protocol):
     """The connection to the container runtime."""

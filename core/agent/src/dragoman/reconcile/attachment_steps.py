@@ -25,7 +25,7 @@ from dragoman.model.claims import runtimes
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import as_prepared
 from dragoman.plugins.hooks import PluginMissing
-from dragoman.reconcile import link_steps, pod_forwarding, returning, standby
+from dragoman.reconcile import link_steps, pod_forwarding, returning, routers, standby
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Presence
 from dragoman_hookspecs import (
@@ -74,10 +74,15 @@ async def attach(
             raise result
     snapshot = next((result for result in results if isinstance(result, dict)), None)  # the checks return None
 
+    router = await routers.of_pod(context, row, sandbox)
+
     # Store the ATTACHING row before anything changes, so that a detach can undo whatever follows.
-    attachment = await link_steps.plan(context, row, AttachmentRow.of(row.key, sandbox, netns, snapshot))
+    attachment = AttachmentRow.of(row.key, sandbox, netns, snapshot)
+    attachment = await link_steps.plan(context, row, attachment, routed=router.routed_to(row.key) if router else ())
     context.ledger.put_attachments([attachment])
     await pod_forwarding.turn_off_ipv6(context, row, attachment)
+    if router:
+        await routers.close_cluster(context, row, attachment, router)
     await standby.mute(context, row, attachment)  # The target of a guest's migration must not send yet.
     await link_steps.run(context, "before_attach", row, attachment)
     await _finish_attach(context, row, attachment, probe)

@@ -85,23 +85,34 @@ async def admit(context: EngineContext, row: AllocationRow, *, was_prepared: boo
         await context.hooks.link_plugins.admit(named, request)
 
 
-async def plan(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> AttachmentRow:
-    """Return the attachment with its link plugins' plans. Changes nothing, and may raise ``AttachPending``."""
+async def plan(
+    context: EngineContext, row: AllocationRow, attachment: AttachmentRow, *, routed: tuple[str, ...]
+) -> AttachmentRow:
+    """Return the attachment with its link plugins' plans. Changes nothing, and may raise ``AttachPending``.
+
+    ``routed`` is as in ``AttachLink``.
+    """
     if not isinstance(row.target, Link):
         return attachment
     for plugin in context.hooks.link_plugins.required(link_plugins.named(row.parameters)):
-        attachment = await _with_plan(context, plugin, row, attachment)
+        attachment = await _with_plan(context, plugin, row, attachment, routed=routed)
     return attachment
 
 
 async def _with_plan(
-    context: EngineContext, plugin: LinkPlugin, row: AllocationRow, attachment: AttachmentRow, *, late: bool = False
+    context: EngineContext,
+    plugin: LinkPlugin,
+    row: AllocationRow,
+    attachment: AttachmentRow,
+    *,
+    late: bool = False,
+    routed: tuple[str, ...] = (),
 ) -> AttachmentRow:
     """Return the attachment with one more plugin's plan. ``late`` means that the link is already in its pod."""
     if running := context.sandboxes.running.get(attachment.key.sandbox_id):
         attachment = replace(attachment, pod_labels=running.sandbox.labels)
     is_new = not (late or returning.has_had(context, row, attachment.key.sandbox_id))
-    request = AttachLink(link=view(context, plugin, row, attachment), is_new=is_new)
+    request = AttachLink(link=view(context, plugin, row, attachment), is_new=is_new, routed=routed)
     entry = LinkPlan(
         type=plugin.type, plan=await context.hooks.link_plugins.step(plugin, "plan_link", request), pending=late
     )

@@ -25,7 +25,7 @@ async def turn_off_ipv4(context: EngineContext, row: AllocationRow, attachment: 
     if not await context.links.forwards(attachment.netns, interface):
         return False
 
-    spec, rows = await _read_pod(context, row, sandbox)
+    spec, rows = await read_pod(context, row, sandbox)
     if spec.ipv4 or any(forwarding.is_turned_on_by(forwarding.pod_sysctls(other.parameters)) for other in rows):
         return False
     await context.links.stop_forwarding(attachment.netns, interface)
@@ -38,7 +38,7 @@ async def turn_off_ipv6(context: EngineContext, row: AllocationRow, attachment: 
     if not isinstance(row.target, Link) or not await context.links.forwards_ipv6(attachment.netns):
         return
 
-    spec, rows = await _read_pod(context, row, sandbox)
+    spec, rows = await read_pod(context, row, sandbox)
     if spec.ipv6 or any(forwarding.keeps_ipv6(_parameters(other)) for other in rows):
         return
     if not any(_is_or_was_in(context, other, sandbox) for other in rows if isinstance(other.target, Link)):
@@ -55,7 +55,7 @@ def _is_or_was_in(context: EngineContext, row: AllocationRow, sandbox: Sandbox) 
     return (attached is not None and attached.sandbox.id == sandbox.id) or returning.has_had(context, row, sandbox.id)
 
 
-async def _read_pod(
+async def read_pod(
     context: EngineContext, row: AllocationRow, sandbox: Sandbox
 ) -> tuple[forwarding.MayRoute, list[AllocationRow]]:
     """Return what the pod's spec allows, and the rows of all its claims. The kubelet has prepared them by now."""

@@ -12,7 +12,7 @@ from dragoman.model.claims.forwarding import MayRoute
 from dragoman.model.claims.sandboxes import LinkInPod, PodRef
 from dragoman.model.claims.status import ClaimStatus, Event, WrittenClaim
 from dragoman.model.devices.host_links import Topology
-from dragoman_hookspecs import Attached, ContainerEdits, JsonObject, Link, Netns, Record
+from dragoman_hookspecs import Attached, ContainerEdits, JsonObject, Link, Netns, Parameters, Record
 
 
 class ClaimSource(Protocol):
@@ -136,6 +136,11 @@ class Links(Protocol):
 
     async def stop_ipv6_forwarding(self, netns: Netns, /) -> None:
         """Turn off IPv6 forwarding in a pod."""
+
+    async def close_cluster(
+        self, netns: Netns, interface: str, networks: Sequence[str], links: Sequence[Parameters], /
+    ) -> None:
+        """Keep a pod with these ``links`` from forwarding from the link of this name into the cluster's networks."""
 
     async def topology(self, *, other_namespaces: bool = True) -> Topology:
         """Read the host's links and what uses them; ``other_namespaces`` includes upper links there."""

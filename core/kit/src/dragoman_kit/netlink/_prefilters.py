@@ -32,6 +32,11 @@ def is_ip(message: bytes) -> bool:
     return message[_FAMILY] in (socket.AF_INET, socket.AF_INET6)
 
 
+def is_ipv6(message: bytes) -> bool:
+    """Return whether an address, route, rule or neighbour is of IPv6."""
+    return message[_FAMILY] == socket.AF_INET6
+
+
 def is_routable_address(message: bytes) -> bool:
     """Return whether an address is valid beyond its link."""
     return message[_ADDRESS_SCOPE] < SCOPE_LINK

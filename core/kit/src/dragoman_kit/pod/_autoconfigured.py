@@ -1,4 +1,7 @@
-"""Reads the IPv6 addresses that a pod's kernel forms from router advertisements, so that they can be reported."""
+"""Reads the IPv6 addresses that a pod's kernel forms from router advertisements, so that they can be reported.
+
+The routing that depends on advertisements is updated on the way.
+"""
 
 import contextlib
 import ipaddress
@@ -11,7 +14,7 @@ from dragoman_hookspecs import Attached, Record
 from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.parameter_rules import MAX_ADDRESSES
-from dragoman_kit.pod._routing import changes
+from dragoman_kit.pod._routing import changes, remote
 
 # This is read for every link every few seconds, and costs a fraction of a netlink dump.
 _TABLE = Path("/proc/thread-self/net/if_inet6")
@@ -33,6 +36,11 @@ def updated(record: Record, changed: Attached | None) -> Attached | None:
             lines = table.readlines(_MAX_BYTES)
     except OSError:  # The pod has ended, or the kernel has no IPv6.
         return changed
+
+    if record.addresses and any(":" in subnet for subnet in record.addresses.remote_subnets or ()):
+        with contextlib.suppress(OSError), netns.opened(record.netns) as handle, Netlink.inside(handle) as inside:
+            if link := inside.link(attached.interface):
+                remote.follow_router(inside, link.index)
 
     present = set(_addresses(lines, attached.interface)).difference(attached.ips)  # ``ips`` are reported already.
     # A flood of advertisements must not displace an address that is in use.

@@ -34,11 +34,11 @@ from dragoman_kit.host import _lifetimes, tags
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure, _ebpf, step, sysctl
 from dragoman_kit.netlink._link_snapshot import LinkSnapshot
 from dragoman_kit.netlink._linkinfo import OFFLOAD_SIZES
-from dragoman_kit.pod import _conflicts, _inherited, _neighbours, _shaping
+from dragoman_kit.pod import _conflicts, _inherited, _neighbours, _shaping, _source_selection
 from dragoman_kit.pod._dhcp.lease_file import LeasedLink
 from dragoman_kit.pod._dhcp.leases import Leases
-from dragoman_kit.pod._routing import changes, cluster, confinement, link_tables, numbers, owners, subnets
-from dragoman_kit.pod._routing.routes import add_route
+from dragoman_kit.pod._routing import changes, cluster, confinement, link_tables, numbers, owners, remote, subnets
+from dragoman_kit.pod._routing.routes import add_route, multicast_copies
 from dragoman_kit.pod._routing.written import add_rule, join_vrf
 
 _NUD_PERMANENT = 0x80
@@ -99,6 +99,7 @@ class PodLink:
         if probing:
             self._add_addresses(addresses)
         self._add_addresses(inherited)
+        self._prefer_assigned()
         return self.finish(leases, table)
 
     def finish(self, leases: Leases | None, table: int) -> LinkInfo:
@@ -166,6 +167,7 @@ class PodLink:
             sysctl.write(self.proc, "ipv6", self.link.name, sysctls)
             sysctl.write_named(self.proc, self.link.name, self.ipv6_pod_sysctls())
         self._add_addresses(self.ipv6_addresses())
+        self._prefer_assigned()
         if not self.link.up:  # The pod has taken the link down, which ends its routes and neighbours too.
             return
 
@@ -320,6 +322,12 @@ class PodLink:
             with step(f"add address {entry['local']}/{entry['prefixlen']} to link {self.link.name}"):
                 _configure.add_address(self.netlink, self.link.index, entry, detect_duplicates=False)
 
+    def _prefer_assigned(self) -> None:
+        if self.safeguards.prefers_assigned_ipv6:
+            with step(f"prefer the assigned IPv6 addresses of link {self.link.name}"):
+                addresses = self.parameters.addresses
+                _source_selection.prefer_assigned(self.netlink, self.handle, self.proc, self.link, addresses)
+
     def _routers(self) -> list[str]:
         """Return the provider's gateways, except for those that the pod is itself."""
         own = {address.partition("/")[0] for address in self.parameters.addresses}
@@ -347,9 +355,12 @@ class PodLink:
         routes = self._written_routes()
         if inherited := self._inherited("routes"):
             local = {entry.get("local") or entry["address"] for entry in self.netlink.addresses(self.link.index)}
+            routes = remote.without_covered(routes, inherited)
             routes += [_inherited.route(entry, self.snapshot["ifindex"], local) for entry in inherited]
         if self.parameters.vrf:
             routes = [entry | {"table": table} for entry in routes]
+        if self.safeguards.routes_ipv6_multicast:
+            routes += list(multicast_copies(routes))
         return _configure.in_order(routes)
 
     def _prepare_cluster_link(self, routes: Sequence[Entry]) -> None:

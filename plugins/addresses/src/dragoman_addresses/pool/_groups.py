@@ -6,6 +6,7 @@ the first, and its pods get a route to the second. On any other node it is the o
 
 from collections.abc import Callable, Mapping
 from dataclasses import replace
+from ipaddress import IPv4Network, IPv6Network, ip_network
 
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import AssignAddresses, Cluster, DeviceError, api_path
@@ -44,11 +45,18 @@ def on_node(pool: Pool, request: AssignAddresses, read_labels: Callable[[], Mapp
 
     bounds, networks = IpSet(subnet.bounds for subnet in own), {subnet.network for subnet in own}
     # A list of all groups' subnets under ``routes`` includes the pod's own, which is on its link.
-    local = set(map(ipset.cidr, networks))
+    local = set(map(_subnet, networks))
     return replace(
         pool,
         subnets=tuple(own),
         usable={family: pool.usable[family] & bounds for family in sorted({subnet.family for subnet in own})},
-        routes=tuple(route for route in pool.routes if route.table or str(route.network) not in local),
-        remote_subnets=tuple(dict.fromkeys(each.network for each in pool.subnets if each.network not in networks)),
+        routes=tuple(route for route in pool.routes if route.table or route.network not in local),
+        remote_subnets=tuple(
+            dict.fromkeys(_subnet(each.network) for each in pool.subnets if each.network not in networks)
+        ),
     )
+
+
+def _subnet(addresses: range) -> IPv4Network | IPv6Network:
+    """Return a subnet as routes have it, without the name of the pool's layer 2 network."""
+    return ip_network((ipset.ip(addresses.start), ipset.prefix_length(addresses)))

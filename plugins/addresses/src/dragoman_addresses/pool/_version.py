@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import replace
 from typing import Final
 
+from dragoman_addresses.pool import _network_routes
 from dragoman_addresses.spec import Pool, StoredPool
 from dragoman_hookspecs import AssignAddresses, AssignedAddresses, DeviceError, JsonObject
 from dragoman_kit import entries
@@ -58,10 +59,13 @@ def _may_share_wire(pool: Pool, other: Pool) -> bool:
 
 
 def with_routes_of(assigned: AssignedAddresses, request: AssignAddresses, pool: Pool) -> AssignedAddresses:
-    """Return the answer for a pod that may have been placed before its Network got a further range.
+    """Return the answer as a Network's pod gets it, also one that was placed before the Network got a further range.
 
     That edit moves the routes from the class to the pool, where each range has its own gateway.
     """
+    if not _is_own_class(request, pool):
+        return assigned
+    assigned = _network_routes.applied(assigned, pool)
     gateways = {route.get("gateway") for route in objects_at(_own_class(request, pool), "routes")}
     has_moved = bool(pool.routes and gateways - _ON_LINK)
     return replace(assigned, replaces_routes=True) if has_moved else assigned
@@ -69,5 +73,8 @@ def with_routes_of(assigned: AssignedAddresses, request: AssignAddresses, pool: 
 
 def _own_class(request: AssignAddresses, pool: Pool) -> JsonObject:
     """Return the parameters of the class, if that is from the pool's Network. Other classes may use the pool too."""
-    is_own = pool.of_network and request.allocation.device_class == pool.name
-    return next(iter(request.class_parameters), {}) if is_own else {}
+    return next(iter(request.class_parameters), {}) if _is_own_class(request, pool) else {}
+
+
+def _is_own_class(request: AssignAddresses, pool: Pool) -> bool:
+    return pool.of_network and request.allocation.device_class == pool.name

@@ -12,10 +12,12 @@ import contextlib
 import functools
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_address, ip_interface, ip_network
 
 from dragoman_explain._outdated.records import MALFORMED, Change, PodLink, compare
-from dragoman_hookspecs import JsonObject, Route, values
+from dragoman_hookspecs import AssignedAddresses, JsonObject, Route, values
+from dragoman_kit.networks import stays_on_link
 
 type _Address = IPv4Address | IPv6Address
 type _Subnet = IPv4Network | IPv6Network
@@ -54,7 +56,26 @@ def of_routes(link: PodLink, new: JsonObject, spec: JsonObject | None) -> Iterat
         after += _routes_in_group(link, spec)
     elif spec:
         after += _pool_routes(link, spec)
-    yield from compare("routes", map(_route_text, before), map(_route_text, after))
+    old_routes, new_routes = list(map(_route, before)), list(map(_route, after))
+
+    # Up to 0.1.9, a multicast route without a gateway got that of its range. The upgrade is no edit.
+    on_link = [_route(route) for route in after if not route.get("gateway") and stays_on_link(_route(route).network)]
+    for index, route in enumerate(old_routes):
+        if route.gateway in link.assignment.gateways and replace(route, gateway=None) in on_link:
+            old_routes[index] = replace(route, gateway=None)
+    if spec and link.assignment.remote_subnets is not None:
+        old_routes += _remote_routes(link.assignment.remote_subnets, old_routes)
+        new_routes += _remote_routes(tuple(_remote_subnets(link, spec)), new_routes)
+    yield from compare("routes", map(_route_text, old_routes), map(_route_text, new_routes))
+
+
+def _remote_routes(subnets: tuple[str, ...], routes: Sequence[Route]) -> list[Route]:
+    return [replace(route, metric=None) for route in AssignedAddresses(remote_subnets=subnets).remote_routes(routes)]
+
+
+def _remote_subnets(link: PodLink, spec: JsonObject) -> Iterator[str]:
+    """Yield the subnets of the other groups, in each IP family in which the link's range has no gateway."""
+    return (str(subnet) for subnet, gateway in _other_groups(link, spec) if not gateway)
 
 
 def _pool_routes(link: PodLink, spec: JsonObject) -> Iterator[JsonObject]:
@@ -70,7 +91,7 @@ def _pool_routes(link: PodLink, spec: JsonObject) -> Iterator[JsonObject]:
                 else:  # A range without a gateway gets a default route only if its whole IP family has none.
                     applies = bool(destination.prefixlen or own.get("gateway") or not _next_hops(ranges))
                 if applies and destination.version == address.version:
-                    gateway = route.get("gateway") or own.get("gateway")
+                    gateway = route.get("gateway") or (None if stays_on_link(destination) else own.get("gateway"))
                     yield route | {"destination": str(destination), "gateway": gateway}
 
 
@@ -81,12 +102,21 @@ def _routes_in_group(link: PodLink, spec: JsonObject) -> Iterator[JsonObject]:
     written = list(_pool_routes(link, spec | {"ranges": ranges}))
     yield from (route for route in written if route.get("table") or route["destination"] not in local)
 
-    covered = local | {route["destination"] for route in written if not route.get("table")}
+    covered = {route["destination"] for route in written if not route.get("table")}
+    for subnet, gateway in _other_groups(link, spec):
+        if gateway and str(subnet) not in covered:
+            yield {"destination": str(subnet), "gateway": gateway}
+
+
+def _other_groups(link: PodLink, spec: JsonObject) -> Iterator[tuple[_Subnet, str | None]]:
+    """Yield the other groups' subnets in the link's IP families, each with the gateway of the link's own range."""
+    ranges = _ranges_of_group(link, spec)
+    local = set(map(_subnet, ranges))
     for address in map(_interface, link.assignment.addresses):
         gateway = next((entry.get("gateway") for entry in ranges if _assigns(entry, address.ip)), None)
         for subnet in map(_subnet, spec["ranges"]):
-            if gateway and subnet.version == address.version and str(subnet) not in covered:
-                yield {"destination": str(subnet), "gateway": gateway}
+            if subnet.version == address.version and subnet not in local:
+                yield subnet, gateway
 
 
 def _ranges_of_group(link: PodLink, spec: JsonObject) -> list[JsonObject]:
@@ -101,9 +131,12 @@ def _ranges_of_group(link: PodLink, spec: JsonObject) -> list[JsonObject]:
     return [entry for entry in spec["ranges"] if shared.issubset(entry.get("group") or ())]
 
 
-def _route_text(written: JsonObject) -> str:
+def _route(written: JsonObject) -> Route:
     fields = {key: written[key] for key in ("destination", "gateway", "metric", "table") if key in written}
-    route = Route(**fields).normalised()
+    return Route(**fields).normalised()
+
+
+def _route_text(route: Route) -> str:
     details = {"via": route.gateway, "metric": route.metric, "table": route.table}
     return " ".join([route.destination, *(f"{word} {value}" for word, value in details.items() if value)])
 

@@ -77,6 +77,8 @@ class Assignment(NamedTuple):
     is_reserved: bool = False
     """Whether an AddressReservation keeps the addresses."""
     routes: Sequence[JsonObject] = ()
+    remote_subnets: tuple[str, ...] | None = None
+    """As in ``AssignedAddresses``. None if an agent up to 0.1.9 has prepared the link."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False)
@@ -188,6 +190,7 @@ def _assignment(status: StatusData, data: JsonObject) -> Assignment:
         network=text_at(answer.state, "network"),
         is_reserved="reservation" in answer.state,
         routes=answer.routes or (),
+        remote_subnets=answer.remote_subnets,
     )
 
 

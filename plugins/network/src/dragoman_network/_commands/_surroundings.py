@@ -62,7 +62,7 @@ def _check(
 
 
 def _unrouted_groups(network: Translation) -> Iterator[str]:
-    """Yield a note if no group has a gateway, since sites may be apart on purpose. If some have, the pool warns."""
+    """Yield a note if no group has a gateway, since they may share a wire. If some have, the pool warns."""
     spec = network.spec
     for version in (4, 6) if spec.groups_have_ranges else ():
         ranges = [each for each in spec.placed_ranges() if each.part.subnet.version == version]
@@ -76,8 +76,8 @@ def _unrouted_groups(network: Translation) -> Iterator[str]:
         routed = [ip_network(route.destination, strict=False) for route in routes]
         if not all(any(subnet[0] in other and subnet[-1] in other for other in routed) for subnet in subnets):
             yield (
-                f"network {network.name} has no IPv{version} gateways, so a pod gets no route to the other groups; "
-                "if it needs one, give each group its gateways, or on one wire list the subnets under routes"
+                f"network {network.name} has no IPv{version} gateways, so a pod seeks the other groups on its own "
+                "wire; if a router lies between them, give each group its gateways"
             )
 
 

@@ -55,7 +55,9 @@ def _of_network(network: Translation) -> ServedClass:
     # With several parents, it also matters which nodes have which. The entries' names cover that.
     parent = spec.parent if len(network.links) == 1 else network.entries
     link = digest([spec.type, parent, selectors, spec.vlan, dict(spec.entry), parameters, routes])
-    return ServedClass(_of_class(network.entries, network.parameters), link, digest(network.parameters.get("routes")))
+    # Pools store this digest for their earlier classes, so it must not change with the release.
+    with_gateways = [route for _, route in _addresses.routes_through_gateways(network.spec)]
+    return ServedClass(_of_class(network.entries, network.parameters), link, digest(with_gateways or None))
 
 
 def _of_class(entries: Iterable[str], parameters: JsonObject) -> str:

@@ -10,6 +10,7 @@ from typing import Final
 
 from dragoman_hookspecs import JsonObject
 from dragoman_kit import schema
+from dragoman_kit.networks import stays_on_link
 from dragoman_network._translation import _default_routes
 from dragoman_network.spec import NetworkRoute, NetworkSpec
 
@@ -32,6 +33,15 @@ def pool_spec(spec: NetworkSpec) -> JsonObject:
 
 def class_routes(spec: NetworkSpec) -> list[tuple[int, JsonObject]]:
     """Return the items of the class's parameter ``routes``, each with its index in the Network's ``routes``."""
+    routes = routes_through_gateways(spec)
+    for index, route in routes:
+        if not spec.routes[index].gateway and stays_on_link(ip_network(route["destination"], strict=False)):
+            route.pop("gateway", None)
+    return routes
+
+
+def routes_through_gateways(spec: NetworkSpec) -> list[tuple[int, JsonObject]]:
+    """Like ``class_routes``, but multicast routes have the gateway too, as they do in a class of 0.1.9."""
     in_pool = pool_has_routes(spec)
     own = [
         (index, route) for index, route in enumerate(spec.routes) if not in_pool or _default_routes.is_on_link(route)

@@ -9,10 +9,10 @@ from ipaddress import ip_address, ip_network
 from typing import Final
 
 from dragoman_hookspecs import ConfigWarning, Fault, JsonObject, values
+from dragoman_kit.networks import stays_on_link
 from dragoman_network.spec import ENTRY_LISTS, NetworkRoute, NetworkSpec
 
 _NO_ROUTER: Final = {4: "0.0.0.0", 6: '"::"'}  # noqa: S104 - a route's gateway, and no socket's address
-_BROADCAST: Final = "255.255.255.255/32"
 
 
 def is_default(route: NetworkRoute) -> bool:
@@ -79,12 +79,12 @@ def warnings(spec: NetworkSpec) -> Iterator[Fault]:
     """Yield a warning for each other route that seems meant for the DHCP server's router, but stays on the link."""
     if not (spec.dhcp and _needs_router(spec)):
         return
-    local = {_BROADCAST, *(f"{route.gateway}/32" for route in spec.routes if route.gateway)}
+    local = {f"{route.gateway}/32" for route in spec.routes if route.gateway}
     for index, route in enumerate(spec.routes):
         if is_default(route) or route.gateway or route.version != 4:
             continue
         destination = ip_network(route.destination, strict=False)
-        if not (destination.is_multicast or destination.is_link_local or str(destination) in local):
+        if not (stays_on_link(destination) or destination.is_link_local or str(destination) in local):
             yield ConfigWarning(
                 f"spec.routes[{index}]",
                 f"does not use the DHCP server's router, so pods seek {destination} on the link itself; write that "

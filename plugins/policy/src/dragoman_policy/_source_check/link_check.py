@@ -25,7 +25,7 @@ from dragoman_policy._nftables import Nftables
 from dragoman_policy._source_check import links
 from dragoman_policy._source_check.links import ObservedLink
 from dragoman_policy._source_check.plan import Plan
-from dragoman_policy._source_check.rules import SourceAddresses, frame_rules, loopback_rules
+from dragoman_policy._source_check.rules import Forwarded, SourceAddresses, frame_rules, loopback_rules
 from dragoman_policy._source_check.table import EGRESS, INGRESS, POSTROUTING, Hook, Table, Wanted
 
 _frame_rules = lru_cache(maxsize=8)(frame_rules)
@@ -173,14 +173,20 @@ class LinkCheck:
     def _wanted(self, state: _State, outside: str) -> Iterator[tuple[Table, Wanted]]:
         """Yield each table that the link needs, with its content. ``outside`` is the name of the node's link, or ""."""
         allowed = self.link.parameters
+        addresses = self.link.record.allocation.parameters.addresses
+        forwarded = Forwarded(tuple(self.plan.routed), addresses) if self.plan.routed else None
         if not self.plan.outside_only:
             hooks = {Hook(EGRESS, name) for name in state.present}
             expected = {Hook(EGRESS, name) for name in self._devices}
-            yield self._inside, Wanted(chains=_frame_rules(state.own, allowed, None), hooks=hooks, expected=expected)
+            chains = _frame_rules(state.own, allowed, None, forwarded)
+            yield self._inside, Wanted(chains=chains, hooks=hooks, expected=expected)
         if outside:
             # The pod's frames arrive at a veth peer, but leave through a VLAN's parent.
             hook = Hook(INGRESS if self.plan.vlan is None else EGRESS, outside)
-            yield self._outside, Wanted(chains=_frame_rules(state.own, allowed, self.plan.vlan), hooks={hook})
+            yield (
+                self._outside,
+                Wanted(chains=_frame_rules(state.own, allowed, self.plan.vlan, forwarded), hooks={hook}),
+            )
         if state.link_index and not allowed.router:
             yield self._loopback, Wanted(chains=loopback_rules(state.link_index), hooks={Hook(POSTROUTING)})
 

@@ -36,6 +36,8 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True, rename
     """Whether the pod controls its own network namespace, so that nothing in there is believed."""
     no_offload: bool = False
     """Whether the link's checksum offload is turned off, because a raw socket can use it to change a checked frame."""
+    routed: list[str] = msgspec.field(default_factory=list)
+    """``AttachLink.routed``: the networks whose packets a router forwards to this link."""
 
     def can_bind_raw_sockets(self, features: Mapping[str, object]) -> bool:
         """Return whether the check holds against ``NET_RAW`` once the link's checksum offload is off.

@@ -137,7 +137,7 @@ class SourceCheck:
             cause = self._pods.refusal or "it waits for the API server"
             raise AttachPending(f"the source check has to read the pod's capabilities first: {cause}")
 
-        plan = plan_of(link, privileges)
+        plan = msgspec.structs.replace(plan_of(link, privileges), routed=list(request.routed))
         if reason := obstacle(link, plan, privileges):
             raise DeviceError(reason)
         if request.is_new and has_unbound_raw_sockets(link, plan, privileges):

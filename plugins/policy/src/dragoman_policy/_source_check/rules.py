@@ -66,7 +66,29 @@ class SourceAddresses:
     """Whether the link uses DHCP, and has no address from it now."""
 
 
-def frame_rules(own: SourceAddresses, allowed: SourceCheckParameters, vlan: int | None = None) -> Chains:
+@dataclass(frozen=True, slots=True)
+class Forwarded:
+    """The sources of the packets that a router forwards to a link.
+
+    As in a routing table, the longest prefix decides. So a default route of another link does not let the pod send
+    from its neighbours' addresses.
+    """
+
+    networks: tuple[str, ...]
+    """The networks behind the pod's other links."""
+    addresses: tuple[str, ...]
+    """This link's addresses, with their prefix lengths."""
+
+    def by_length(self) -> list[tuple[IPv4Network | IPv6Network, bool]]:
+        """Return the prefixes, the longest first, each with whether the pod may send from it."""
+        on_link = (ip_network(address, strict=False) for address in (*self.addresses, "fe80::/10"))
+        is_allowed = dict.fromkeys(map(ip_network, self.networks), True) | dict.fromkeys(on_link, False)
+        return sorted(is_allowed.items(), key=lambda item: -item[0].prefixlen)
+
+
+def frame_rules(
+    own: SourceAddresses, allowed: SourceCheckParameters, vlan: int | None = None, forwarded: Forwarded | None = None
+) -> Chains:
     """Return the chains that check a link's frames.
 
     With ``vlan`` they are for the parent of a VLAN link, and check only frames with that tag.
@@ -75,7 +97,7 @@ def frame_rules(own: SourceAddresses, allowed: SourceCheckParameters, vlan: int 
     the parent's rules drop such frames as LLC. A packet socket can note a false protocol, but its frames have already
     passed the rules in the pod.
     """
-    return _Compiler(own, allowed, vlan).chains
+    return _Compiler(own, allowed, vlan, forwarded).chains
 
 
 def loopback_rules(index: int) -> Chains:
@@ -102,7 +124,9 @@ class _Compiler:
     Offsets are in bytes from the end of the Ethernet header, so its type field is at -2.
     """
 
-    def __init__(self, own: SourceAddresses, allowed: SourceCheckParameters, vlan: int | None) -> None:
+    def __init__(
+        self, own: SourceAddresses, allowed: SourceCheckParameters, vlan: int | None, forwarded: Forwarded | None
+    ) -> None:
         self.chains: dict[str, list[NftRule]] = {}
         self._allowed = allowed
         self._start = 14 if vlan is None else 18
@@ -112,6 +136,7 @@ class _Compiler:
         """The addresses for which the pod may answer ARP and neighbour discovery."""
         self._sources = [*self._held, *map(ip_network, allowed.routed)]
         """The addresses from which the pod may send."""
+        self._forwarded = forwarded.by_length() if forwarded else []
 
         # A parent also carries other links' frames. Pick those whose 802.1Q tag has this link's 12-bit VLAN ID.
         tagged = [] if vlan is None else [*self._is(-6, 2, _DOT1Q), *self._is(-4, 2, vlan, mask=0xFFF)]
@@ -189,7 +214,7 @@ class _Compiler:
             self._add(chain, "DHCP client", *client, self._require_mac("client_mac", 56, Reason.DHCP))
         self._add(chain, "DHCP without an address", *unspecified, *client, ACCEPT)
         self._add(chain, "IGMP without an address", *unspecified, *self._is(9, 1, PROTOCOLS["IGMP"]), ACCEPT)
-        self._add(chain, "source", self._require_ip("source4", 12, 4, self._sources, Reason.ADDRESS))
+        self._add(chain, "source", self._require_source("source4", 12, 4))
 
         # A fragment has at least eight bytes, so a later one cannot hold or overwrite ports or a type.
         for protocol, target in ((_UDP, "udp4"), (_ICMP, "icmp4")):
@@ -223,7 +248,7 @@ class _Compiler:
             reports = [*self._is(6, 1, _HOP_BY_HOP), *self._is(40, 2, _ICMPV6 << 8), *self._is(48, 1, type_)]
             self._add(chain, "MLD without an address", *unspecified, *reports, ACCEPT)
 
-        self._add(chain, "source", self._require_ip("source6", 8, 6, self._sources, Reason.ADDRESS))
+        self._add(chain, "source", self._require_source("source6", 8, 6))
         self._add(chain, "TCP", *self._is(6, 1, PROTOCOLS["TCP"]), ACCEPT)
         self._refuse_dhcpv6(chain, self._is(6, 1, _UDP), 40)
         self._add(chain, "UDP", *self._is(6, 1, _UDP), ACCEPT)
@@ -304,6 +329,17 @@ class _Compiler:
         return self._require(
             chain, (self._within(offset, network) for network in networks if network.version == version), reason
         )
+
+    def _require_source(self, chain: str, offset: int, version: int) -> JsonObject:
+        """Add a chain that drops a packet unless the pod may send from its source. Return the jump to it."""
+        for network, is_allowed in (*((source, True) for source in self._sources), *self._forwarded):
+            if network.version != version:
+                continue
+            if is_allowed:
+                self._add(chain, "allowed", *self._within(offset, network), {"return": None})
+            else:
+                self._add(chain, "on the link", *self._within(offset, network), *_drop(Reason.ADDRESS))
+        return self._require(chain, (), Reason.ADDRESS)
 
     def _require(self, chain: str, choices: Iterable[_Matches], reason: Reason | None) -> JsonObject:
         """Add a chain that drops a frame unless one of the choices matches, and return the jump to it."""

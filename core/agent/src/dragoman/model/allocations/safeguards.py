@@ -21,4 +21,7 @@ def safeguards_of(row: AllocationRow, parameters: Parameters) -> Safeguards | No
     return Safeguards(
         probe=parameters.detect_conflicts or not is_turned_off,
         no_advertised_default=parameter_rules.ignores_advertised_default(parameters),
+        prefers_assigned_ipv6=True,
+        routes_ipv6_multicast=True,
+        is_router_confined=True,
     )

@@ -36,6 +36,9 @@ def with_addresses(parameters: Parameters, assigned: AssignedAddresses | None) -
         if key not in taken and (normal.network, normal.table) not in written:
             taken.add(key)
             routes.append(route)
+    # All routes of a link in a VRF go into one table.
+    in_main = [replace(route, table=None) if parameters.vrf else route for route in (*routes, *parameters.routes)]
+    routes += assigned.remote_routes(in_main)
 
     merged = replace(
         parameters,

@@ -34,14 +34,22 @@ def is_decided_by(parameters: Mapping[str, Any]) -> bool:
 
 def keeps_ipv6(parameters: Mapping[str, Any]) -> bool:
     """Return whether a link's parameters let it forward in either IP version, so that its pod keeps IPv6 forwarding."""
+    return lets_forward(parameters) or asks_for(_sysctls(parameters), version=6)
+
+
+def lets_forward(parameters: Mapping[str, Any]) -> bool:
+    """Return whether a link's parameters let it forward. IPv6's sysctls do not count, since older kernels need them."""
+    written = parameters.get("forwarding")
+    return bool(parameters.get("reportAs") if written is None else written) or asks_for(_sysctls(parameters), version=4)
+
+
+def _sysctls(parameters: Mapping[str, Any]) -> dict[str, Any]:
+    """Return all sysctls of a link's parameters, by their full names."""
     sysctls = dict(pod_sysctls(parameters))
     for version in "46":
         of_link = object_at(parameters, f"interfaceSysctlIPv{version}")
         sysctls |= {f"net.ipv{version}.conf.IFNAME.{leaf}": value for leaf, value in of_link.items()}
-    if asks_for(sysctls, version=4) or asks_for(sysctls, version=6):
-        return True
-    written = parameters.get("forwarding")
-    return bool(parameters.get("reportAs") if written is None else written)
+    return sysctls
 
 
 def asks_for(sysctls: Mapping[str, Any], *, version: int) -> bool:

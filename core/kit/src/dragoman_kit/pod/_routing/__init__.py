@@ -13,6 +13,7 @@ Tables::
 
     number         content                                                       owner
     254, main      subnets, written, inherited and leased routes                 the workload
+    255, local     copies of a Network's routes to IPv6 multicast groups         ``routes``
     as written     ``routes`` with ``table``, and the subnets that they cover    the claim
     10,000 and up  a VRF without ``table``                                       ``written``
     1,999,999      the default routes taken from eth0; no rule leads there       ``cluster``
@@ -24,6 +25,7 @@ Rules, in the order in which one packet meets them::
 
     priority    protocol  rule                                                   owner
     lower       any       those added without a priority, such as wg-quick's     the workload
+    32764       223       a router forwards nothing over eth0 into the cluster   ``forwarded``
     as written  none      ``rules``, by default at 32765                         ``written``
     32765       218       ``sourceRouting``: from the link's address, or bound   ``link_tables``
                           to the link, use its table
@@ -36,7 +38,7 @@ Rules, in the order in which one packet meets them::
     32767       218       ``keepClusterRoutes``: bound to the link, use its      ``link_tables``
                           table
 
-Ours share 32765 so that they come after the workload's, even if they are added later.
+Ours have these priorities so that they come after the workload's, even if they are added later.
 
 Metrics::
 
@@ -50,6 +52,7 @@ Metrics::
                      one of the workload
     10,000,000 + N   a lease's routes (protocol dhcp)                            the DHCP client
                      the cluster's networks over eth0 (protocol 218)             ``cluster``
+    20,000,000       the subnets of a Network's other groups, without a gateway  ``remote``
 
 Interface groups, for links that have none::
 

@@ -11,6 +11,7 @@ CLUSTER_LINK = "eth0"
 """The name that container runtimes give a pod's link to the cluster network."""
 
 MAIN_TABLE = 254
+LOCAL_TABLE = 255
 REMOVED_TABLE = 1_999_999
 """Holds the default routes that ``removeDefaultRoute`` has taken from ``eth0``. No rule leads there."""
 FIRST_LINK_TABLE = 2_000_000
@@ -29,8 +30,10 @@ CONFINED_MARK = 219  # the rule to a mark table
 LEASED_DEFAULT = 220  # the route of ``dhcpDefaultRoute``
 PIN = 221  # rules that keep replies on the link that has their source address
 CONFINEMENT = 222  # the other rules of ``confineRoutes``
+FORWARDED = 223  # rules that keep a router's forwarded packets out of the cluster
 
 # Rule priorities around 32766, which is that of the kernel's rule for the main table.
+BEFORE_WRITTEN = 32764
 BEFORE_MAIN = 32765
 AFTER_MAIN = 32767
 

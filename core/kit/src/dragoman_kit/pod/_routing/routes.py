@@ -6,12 +6,16 @@
 import errno
 import itertools
 import socket
+from collections.abc import Iterable, Iterator
 
 from dragoman_kit.netlink import Entry, Netlink, _configure, _prefilters
 from dragoman_kit.pod._routing import defaults
-from dragoman_kit.pod._routing.entries import LOCK, metric
-from dragoman_kit.pod._routing.numbers import CLUSTER_LINK, IPV6_METRIC, KERNEL
+from dragoman_kit.pod._routing.entries import LOCK, destination, metric
+from dragoman_kit.pod._routing.numbers import CLUSTER_LINK, IPV6_METRIC, KERNEL, LOCAL_TABLE, MAIN_TABLE
 from dragoman_kit.pod._routing.withholding import Precedence
+
+_LAST_MULTICAST_METRIC = 200
+"""Below the 256 of the kernel's multicast routes, with room for the same route over further links."""
 
 
 def add_route(
@@ -32,6 +36,18 @@ def add_route(
             _configure.add_route(inside, index, entry, former_index, append=shared)
         except FileExistsError:
             _add_behind(inside, index, entry)
+
+
+def multicast_copies(routes: Iterable[Entry]) -> Iterator[Entry]:
+    """Yield a copy for the local table of each route to IPv6 multicast groups on the link.
+
+    That table comes before the main one, and has the route ff00::/8 for every link, of which that of ``eth0`` is first.
+    """
+    for route in routes:
+        is_on_link = route["table"] == MAIN_TABLE and "gateway" not in route
+        if route["family"] == socket.AF_INET6 and is_on_link and destination(route).is_multicast:
+            priority = min(metric(route) or IPV6_METRIC, _LAST_MULTICAST_METRIC)
+            yield route | {"table": LOCAL_TABLE, "priority": priority}
 
 
 def _add_behind(inside: Netlink, index: int, entry: Entry) -> None:
