@@ -1,11 +1,13 @@
 """Networks on three nodes, the pods that join them, and the packets between those."""
 
+import contextlib
 import ipaddress
 import itertools
 
 from dragoman_network.translate import DRIVER_LABEL
 from tests.cluster.daemonset.release import is_ready
 from tests.cluster.harness import objects
+from tests.cluster.harness.programs import helm
 from tests.cluster.harness.waiting import until
 
 PAGE = "docs/workloads/networks.md"
@@ -27,6 +29,27 @@ def wait_ready(cluster, name):
         return is_current and is_ready(network) and network["status"]["nodes"] == 3
 
     until(is_current_and_ready, f"all nodes offer the Network {name}")
+
+
+def release_pods(cluster, component="agent,controller"):
+    return cluster.api.within(helm.NAME).list("Pod", labelSelector=f"app.kubernetes.io/component in ({component})")
+
+
+@contextlib.contextmanager
+def replacing_release(cluster):
+    """After the block, wait until new pods have replaced all agents and the controller."""
+    old = {pod["metadata"]["uid"] for pod in release_pods(cluster)}
+    yield
+
+    def is_replaced():
+        return [is_ready(pod) and pod["metadata"]["uid"] not in old for pod in release_pods(cluster)] == [True] * 4
+
+    until(is_replaced, "the release has only new pods", 600)
+
+
+def replace_release(cluster, values, **options):
+    with replacing_release(cluster):
+        cluster.install(VALUES | values, **options)
 
 
 def joined(name, network, **options):

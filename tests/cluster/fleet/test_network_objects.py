@@ -17,6 +17,8 @@ from tests.cluster.fleet.networks import (
     generated,
     joined,
     reaches,
+    release_pods,
+    replace_release,
     wait_connected,
     wait_ready,
 )
@@ -44,21 +46,6 @@ def follow_section(cluster, section):
 
     for command, shown in steps(section, PAGE):
         follow(command, shown, run)
-
-
-def release_pods(cluster, component="agent,controller"):
-    return cluster.api.within(helm.NAME).list("Pod", labelSelector=f"app.kubernetes.io/component in ({component})")
-
-
-def replace_release(cluster, values, **options):
-    """Upgrade the release, and wait until new pods have replaced all agents and the controller."""
-    old = {pod["metadata"]["uid"] for pod in release_pods(cluster)}
-    cluster.install(VALUES | values, **options)
-
-    def is_replaced():
-        return [is_ready(pod) and pod["metadata"]["uid"] not in old for pod in release_pods(cluster)] == [True] * 4
-
-    until(is_replaced, "the release has only new pods", 600)
 
 
 def check_new_pod(web, replicas):
