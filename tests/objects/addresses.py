@@ -25,7 +25,7 @@ def node_object(name, ready="", *, out_of_service=False, heartbeat=""):
     return node
 
 
-def claim(pod, address, *, pool="", network="", parent="eth1", attached=True, also=None, **more):
+def claim(pod, address, *, pool="", network="", parent="eth1", attached=True, also=None, fixed_mac=None, **more):
     """Return a claim with the status that an agent writes. ``more``: namespace, node, manager, or parameters."""
     namespace, node, manager = (more.pop(*each) for each in (("namespace", "default"), ("node", "a"), ("manager", "x")))
     static = [each for each in (also, None if pool or more.get("dhcp") else address) if each]
@@ -36,6 +36,7 @@ def claim(pod, address, *, pool="", network="", parent="eth1", attached=True, al
     if pool:
         data["addresses"] = {
             "addresses": [address],
+            "mac": fixed_mac,
             "state": {"pool": pool} | ({"network": network} if network else {}),
         }
     device = {"driver": "net.dragoman.dev", "pool": node, "device": "link0"}

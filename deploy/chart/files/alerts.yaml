@@ -158,5 +158,5 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: Two holders share an IP address ({{ $value }} in all)
+          summary: Two holders share an IP or MAC address ({{ $value }} in all)
           description: Run `dragoman status --cluster`, which names the pods.

@@ -2,7 +2,7 @@
 
 import pytest
 
-from dragoman_addresses.controller._conflicts import Conflicts, problems
+from dragoman_addresses.controller._conflicts import Conflicts, duplicate_macs, problems
 from dragoman_addresses.controller.claims import unreported_nodes, usages
 from dragoman_addresses.controller.status import Counts, Occupancy, pool_status
 from dragoman_addresses.spec import Pool, RefusedPool, read_pool, read_pools
@@ -89,6 +89,37 @@ def test_both_pods_of_a_duplicate_are_found(claims):
 @pytest.mark.parametrize("claims", NO_DUPLICATES.values(), ids=NO_DUPLICATES)
 def test_no_duplicate(claims):
     assert list(conflicts(*claims).duplicates()) == []
+
+
+MAC = "02:00:00:00:00:50"
+OTHER = {"address": "198.51.100.5/24", "network": "red"}
+MAC_TWICE = {
+    "on one link of two nodes": ({}, OTHER | {"node": "b"}, True),
+    "on one bridge": ({"manager": "bridge"}, OTHER | {"manager": "bridge"}, True),
+    "a bridge's port and its macvlan": ({"manager": "bridge"}, OTHER, True),
+    "on the bridges of two nodes": ({"manager": "bridge"}, OTHER | {"manager": "bridge", "node": "b"}, False),
+    "on two VLANs": ({"vlan": 5}, OTHER | {"vlan": 6}, False),
+    "on two parents": ({}, OTHER | {"parent": "eth2"}, False),
+    "no pod has it": ({}, OTHER | {"attached": False}, False),
+    "the parameter mac goes first": ({}, OTHER | {"mac": "02:00:00:00:00:51"}, False),
+    "a migration": (WEB, WEB | {"node": "b"}, False),
+    "the IP address is reported already": ({}, {"node": "b"}, False),
+}
+
+
+@pytest.mark.parametrize(("first", "second", "is_reported"), MAC_TWICE.values(), ids=MAC_TWICE)
+def test_a_fixed_mac_that_two_pods_have_on_one_wire_is_one_problem(first, second, is_reported):
+    claims = pooled("x", fixed_mac=MAC, **first), pooled("y", fixed_mac=MAC, **second)
+    reported = problems(duplicate_macs(usage for each in claims for usage in usages(each)))
+    messages = [(MAC in each.message, "default/x" in each.message, "default/y" in each.message) for each in reported]
+    assert messages == [(True, True, True)] * is_reported
+
+
+def test_links_that_share_their_parents_mac_are_no_duplicates():
+    claims = pooled("x", manager="ipvlan"), pooled("y", manager="ipvlan", **OTHER)
+    for body in claims:
+        body["status"]["devices"][0]["networkData"]["hardwareAddress"] = MAC
+    assert list(duplicate_macs(usage for each in claims for usage in usages(each))) == []
 
 
 def test_a_pod_with_a_nodes_address_is_found_unless_it_is_on_a_named_network():

@@ -42,6 +42,13 @@ def test_it_names_the_pod_that_has_the_address_on_the_same_wire():
     assert causes(claim("one", "192.0.2.11/24"), claim("two", "192.0.2.11/24")) == []
 
 
+def test_it_names_the_pod_that_has_the_same_fixed_mac():
+    mac = "02:00:00:00:00:50"
+    own = claim("web", "192.0.2.10/24", pool="old", fixed_mac=mac)
+    twin = claim("db", "198.51.100.10/24", pool="new", fixed_mac=mac)
+    assert causes(twin, own=own) == [f"pod default/db on node a also has the MAC address {mac} of net1"]
+
+
 def test_a_tenant_learns_of_a_duplicate_in_another_namespace_from_its_own_event():
     event = {"kind": "Event", "reason": "DuplicateAddress", "lastTimestamp": "noon", "message": "used twice"}
     assert causes(event | {"involvedObject": {"uid": "uid-web"}}) == ["the controller warned at noon: used twice"]

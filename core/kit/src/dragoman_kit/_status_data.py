@@ -43,6 +43,7 @@ class _Addresses(_Part, frozen=True):
     gateways: tuple[str, ...] = ()
     routes: Any = None
     remote_subnets: tuple[str, ...] | None = msgspec.field(default=None, name="remote_subnets")
+    mac: str | None = None
     needs_link: bool = msgspec.field(default=False, name="needs_link")
     state: JsonObject = msgspec.field(default_factory=dict)
 

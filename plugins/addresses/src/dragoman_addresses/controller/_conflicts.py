@@ -38,6 +38,7 @@ _PROBLEMS = 5
 """The most problems that are reported for duplicates."""
 ONE_RANGE = "have the addresses assigned from one range for all nodes"
 SEPARATE_RANGES = "give the two networks separate ranges, then recreate the pods of the one that you changed"
+ONE_MAC = "give one of them another mac, or none, and recreate that pod"
 type DownNode = Callable[[str], NodeState | None]
 """Returns the state of the node with this name, if that is down."""
 
@@ -49,12 +50,19 @@ class Duplicate:
     usage: Usage
     other: Usage | str
     """Another pod's use of the address, or the name of a node that has it."""
+    is_of_mac: bool = False
+    """Whether the two links have the same MAC address instead of the same IP address."""
+
+    @property
+    def key(self) -> tuple[str, int]:
+        """The MAC, or else the bare IP address. The two uses of one can have different network names."""
+        return (self.usage.mac, 0) if self.is_of_mac else ("", ipset.on_network(self.usage.address, ""))
 
     @property
     def spans_networks(self) -> bool:
         """Whether two pools assign the address independently, so that a new pod may get it again."""
         usage, other = self.usage, self.other
-        if isinstance(other, str) or not (usage.pool and other.pool):
+        if self.is_of_mac or isinstance(other, str) or not (usage.pool and other.pool):
             return False
         # The integers of one IP address differ only if they encode different networks.
         return usage.pool != other.pool and usage.address != other.address
@@ -69,9 +77,11 @@ class Duplicate:
         else:
             who = "a pod in another namespace"
         where = usage.link or f"pool {usage.pool}"
-        what = f"address {ipset.ip(usage.address)} of claim {usage.claim} on {where}"
+        what = f"{self.address} of claim {usage.claim} on {where}"
 
         advice = "delete this pod to get another" if usage.pool else "use addressFrom to give each pod its own address"
+        if self.is_of_mac:
+            advice = ONE_MAC
         if self.spans_networks:
             advice = SEPARATE_RANGES
         elif node := failed_over_from([usage, other], down):
@@ -79,12 +89,17 @@ class Duplicate:
         return f"{what} is also used by {who}; {advice}"
 
     @property
+    def address(self) -> str:
+        """What is used twice, such as ``address 192.0.2.5``."""
+        return f"MAC address {self.usage.mac}" if self.is_of_mac else f"address {ipset.ip(self.usage.address)}"
+
+    @property
     def label(self) -> str:
-        """The address, with its network if both have the same."""
-        return str(ipset.ip(self.usage.address)) if self.spans_networks else ipset.label(self.usage.address)
+        """Like ``address``, with its network if both have the same."""
+        return self.address if self.is_of_mac or self.spans_networks else f"address {ipset.label(self.usage.address)}"
 
     def __str__(self) -> str:
-        return f"address {self.label} is used by {_holder(self.usage)} and {_holder(self.other)}"
+        return f"{self.label} is used by {_holder(self.usage)} and {_holder(self.other)}"
 
 
 class Conflicts:
@@ -207,6 +222,24 @@ class Conflicts:
         return self._wiring.may_be_on(other, ipset.network_name(pooled.address))
 
 
+def duplicate_macs(usages: Iterable[Usage]) -> Iterator[Duplicate]:
+    """Yield each use of a MAC that another pod has on the same link, unless the two have the same IP address too."""
+    alike: defaultdict[Hashable, list[Usage]] = defaultdict(list)
+    for usage in usages:
+        if usage.mac and (link := usage.link):
+            # On one node, a bridge's ports also meet the macvlan links of that bridge.
+            alike[usage.mac, link.parent, link.vlan, usage.node].append(usage)
+            if not link.local:
+                alike[usage.mac, link.parent, link.vlan].append(usage)
+
+    for group in alike.values():
+        addresses = {(usage.pod_uid, usage.address) for usage in group}
+        for duplicate in _among(group):
+            assert isinstance(duplicate.other, Usage)
+            if (duplicate.other.pod_uid, duplicate.usage.address) not in addresses:
+                yield replace(duplicate, is_of_mac=True)
+
+
 def _link_key(usage: Usage) -> Hashable:
     """Return what is equal for devices on the same link. A local link, such as a bridge, may end at its node."""
     if usage.link and usage.link.local:
@@ -288,10 +321,10 @@ def unless_off(node: NodeState) -> str:
 
 
 def problems(duplicates: Iterable[Duplicate], down: DownNode = lambda _: None) -> list[Problem]:
-    """Return one problem for each IP address, but few enough to leave room in ``status`` for other kinds."""
-    by_address: defaultdict[int, list[Duplicate]] = defaultdict(list)
+    """Return one problem for each IP or MAC address, but few enough to leave room in ``status`` for other kinds."""
+    by_address: defaultdict[tuple[str, int], list[Duplicate]] = defaultdict(list)
     for duplicate in sorted(duplicates, key=str):
-        by_address[ipset.on_network(duplicate.usage.address, "")].append(duplicate)
+        by_address[duplicate.key].append(duplicate)
 
     reported = [_problem(by_address[address], down) for address in sorted(by_address)]
     if len(reported) <= _PROBLEMS:
@@ -301,7 +334,7 @@ def problems(duplicates: Iterable[Duplicate], down: DownNode = lambda _: None) -
 
 
 def _problem(duplicates: Sequence[Duplicate], down: DownNode) -> Problem:
-    """Describe the last of the duplicates of one IP address. Others may be on another wire."""
+    """Describe the last of the duplicates of one address. Others may be on another wire."""
     last = duplicates[-1]
     # Name all who share the address with either party of the last duplicate.
     pair = {last.usage, last.other}
@@ -312,13 +345,15 @@ def _problem(duplicates: Sequence[Duplicate], down: DownNode) -> Problem:
 
     message = str(last)
     if holders != pair:
-        message = f"address {last.label} is used by {some(sorted(map(_holder, holders)))}"
+        message = f"{last.label} is used by {some(sorted(map(_holder, holders)))}"
 
     sources = {holder.source for holder in holders if isinstance(holder, Usage)}
     if last.spans_networks:
         advice = SEPARATE_RANGES
     elif node := failed_over_from(holders, down):
         return Problem(reason=REASON, message=f"{message}, {unless_off(node)}", advice=node.advice)
+    elif last.is_of_mac:
+        return Problem(reason=REASON, message=message, advice=ONE_MAC)
     elif "pool" in sources:
         advice = "delete the pod that has it from a pool, or change a static address"
     elif "static" in sources:

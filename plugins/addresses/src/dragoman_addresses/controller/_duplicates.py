@@ -1,7 +1,7 @@
-"""Reports addresses that are used twice on one network: as an event for each pod, a problem, and a metric.
+"""Reports IP and MAC addresses that are used twice on one network: as an event for each pod, a problem, and a metric.
 
 ``_conflicts`` finds them. Only the *segments* that have changed are searched again, each of which is 256 addresses.
-A ``Usage`` is one address of one pod's device.
+The same goes for each MAC. A ``Usage`` is one address of one pod's device.
 """
 
 import time
@@ -10,14 +10,13 @@ from collections.abc import Iterator
 from prometheus_client import Metric
 from prometheus_client.core import GaugeMetricFamily
 
-from dragoman_addresses.controller._conflicts import REASON, Duplicate, problems
+from dragoman_addresses.controller._conflicts import REASON, Duplicate, duplicate_macs, problems
 from dragoman_addresses.controller._segments import Segments, segment_of
-from dragoman_addresses.controller._watches import BATCH_SECONDS, Watches
+from dragoman_addresses.controller._watches import BATCH_SECONDS, ClaimRecord, Watches
 from dragoman_addresses.controller.claims import Usage
 from dragoman_hookspecs import ApiRefused, Cluster, Context
-from dragoman_kit.controllers import WorkQueue, warn
+from dragoman_kit.controllers import Index, WorkQueue, warn
 from dragoman_kit.nodes import NodeState
-from dragoman_kit.pools import ipset
 
 _KEY = "duplicate addresses"
 """The only key of the search queue."""
@@ -46,7 +45,13 @@ class Duplicates:
         self._confirmed: dict[Usage, Duplicate] = {}
         """The duplicates that have lasted long enough to be reported."""
         self._seen: dict[Usage, Duplicate] = {}
-        """All duplicates of the last search, confirmed or not."""
+        """All duplicate IP addresses of the last search, confirmed or not."""
+        self._seen_macs: dict[Usage, Duplicate] = {}
+
+        self._by_mac = Index[str, ClaimRecord](lambda _, claim: (usage.mac for usage in claim.usages if usage.mac))
+        self._changed_macs: set[str] = set()
+        self._by_mac.listeners += (self._changed_macs.add, lambda _: self._search_soon())
+        watches.subscribe(watches.claims, self._by_mac.update)
 
         self._changes = segments.follow(self._search_soon)
         self._nodes = watches.nodes
@@ -54,9 +59,8 @@ class Duplicates:
 
     def collect(self) -> Iterator[Metric]:
         """Yield the gauge that the alert watches."""
-        # Count bare IP addresses. The two uses of one can have different network names, and must count once.
-        count = len({ipset.on_network(usage.address, "") for usage in self._confirmed})
-        yield GaugeMetricFamily("dragoman_duplicate_addresses", "IP addresses that are used twice on a network.", count)
+        count = len({duplicate.key for duplicate in self._confirmed.values()})
+        yield GaugeMetricFamily("dragoman_duplicate_addresses", "Addresses that are used twice on a network.", count)
 
     def _search_soon(self) -> None:
         self._search_queue.add(_KEY, after=BATCH_SECONDS)
@@ -75,6 +79,8 @@ class Duplicates:
             with self._segments.read(key) as segment:
                 seen |= {duplicate.usage: duplicate for duplicate in segment.conflicts.duplicates()}
         self._seen = seen
+        self._search_macs()
+        seen = self._seen_macs | seen
         self._since = {usage: self._since.get(usage, now) for usage in seen}
 
         already_reported = self._confirmed
@@ -87,6 +93,15 @@ class Duplicates:
         for usage in self._confirmed.keys() - already_reported.keys():
             self._event_queue.add(usage)
         self._context.report_problems(problems(self._confirmed.values(), self._down_node))
+
+    def _search_macs(self) -> None:
+        changed = self._changed_macs.copy()
+        self._changed_macs.difference_update(changed)
+        seen = {usage: duplicate for usage, duplicate in self._seen_macs.items() if usage.mac not in changed}
+        for mac in changed:
+            usages = (usage for claim in self._by_mac.get(mac) for usage in claim.usages if usage.mac == mac)
+            seen |= {duplicate.usage: duplicate for duplicate in duplicate_macs(usages)}
+        self._seen_macs = seen
 
     def _write_event(self, usage: Usage) -> None:
         if (duplicate := self._confirmed.get(usage)) is None:
