@@ -209,22 +209,77 @@ async def test_a_taken_ipv6_address_is_replaced_beside_a_requested_ipv4_address(
 async def test_stable_requested_and_static_addresses_wait_for_the_machine_that_has_them(make_harness, machine):
     lan = await start_lan(make_harness, machine)
     harness = lan.harness
-    take(lan, 1)
     lan.on_machine("address add 198.51.100.7/24 dev eth0", "address add 203.0.113.7/24 dev eth0")
     lan.network("lan", first(1) | {"stable": True})
     lan.network("asked", LAN | {"ranges": ["198.51.100.0/24"], "parameters": {"requestedAddresses": ["198.51.100.7"]}})
     lan.network("static", {"type": "macvlan", "parent": "data0", "parameters": {"addresses": ["203.0.113.7/24"]}})
     named = objects.claim("named", objects.devices([objects.request("net", "lan")]))
-    harness.apply(named, objects.pod("stable", claims={"nic": "named"}))
+    harness.apply(named, objects.pod("earlier", claims={"nic": "named"}))
+    await harness.running("earlier")
+    harness.delete_pod("earlier")
+    await harness.until(lambda: not harness.api.stored("pods"), "the earlier pod has ended")
+    take(lan, 1)
+    harness.apply(objects.pod("stable", claims={"nic": "named"}))
     lan.pod("asked", "asked")
     lan.pod("static", "static")
     wanted = {"stable": "192.0.2.1", "asked": "198.51.100.7", "static": "203.0.113.7"}
     for pod, address in wanted.items():
         await lan.waits(pod, f"{address} is already used by {ROUTER_MAC} on the network of link")
+    assert "gets no other" not in str(harness.events("stable"))
 
     lan.on_machine("address flush dev eth0")
     await harness.running(*wanted)
     assert {pod: lan.addresses(pod)[0] for pod in wanted} == wanted
+
+
+@pytest.mark.variation
+async def test_a_new_stable_address_is_exchanged_also_after_a_kill(make_harness, machine):
+    lan = await start_lan(make_harness, machine)
+    harness = lan.harness
+    take(lan, 1)
+    lan.network("lan", first(1) | {"stable": True})
+    named = objects.claim("named", objects.devices([objects.request("net", "lan")]))
+    harness.apply(named, objects.pod("app", claims={"nic": "named"}))
+    await lan.waits("app", "gets no other")
+
+    await harness.agent.kill()
+    pool = harness.api.get("addresspools", "lan")
+    pool["spec"]["ranges"][0]["exclude"] = ["192.0.2.3-192.0.2.254"]
+    harness.api.update(pool)
+    await harness.agent.start()
+    await harness.running("app")
+    assert lan.addresses("app") == harness.api.stored("addressreservations")[0]["spec"]["addresses"] == ["192.0.2.2"]
+
+
+@pytest.mark.variation
+@pytest.mark.parametrize("kind", ["bridge", "macvlan"])
+async def test_waiting_pods_follow_a_corrected_and_a_removed_fixed_item(make_harness, machine, kind):
+    lan = await start_lan(make_harness, machine)
+    harness = lan.harness
+    take(lan, 30, 40)
+    ip("link add br0 up type bridge", "link set data0 master br0")
+    macs = {"moved": "02:00:00:00:00:30", "freed": "02:00:00:00:00:40"}
+    fixed = [
+        {"namespace": "default", "podLabels": {"app": pod}, "addresses": [f"192.0.2.{mac[-2:]}"], "mac": mac}
+        for pod, mac in macs.items()
+    ]
+    lan.network("lan", first(1) | {"type": kind, "parent": "br0", "fixed": fixed})
+    for pod in macs:
+        body = objects.pod(pod, claims={"nic": pod})
+        body["metadata"]["labels"] = {"app": pod}
+        harness.apply(objects.claim(pod, objects.devices([objects.request("net", "lan")])), body)
+    for pod in macs:
+        await lan.waits(pod, f"is already used by {ROUTER_MAC}")
+
+    pool = harness.api.get("addresspools", "lan")
+    pool["spec"]["fixed"] = [fixed[0] | {"addresses": ["192.0.2.31"], "mac": "02:00:00:00:00:31"}]
+    harness.api.update(pool)
+    await harness.running(*macs)
+
+    assert (lan.addresses("moved"), lan.addresses("freed")) == (["192.0.2.31"], ["192.0.2.1"])
+    assert "NETWORK_LAN_IPV4=192.0.2.31" in (await lan.in_pod("moved", "env")).split()
+    assert "02:00:00:00:00:31" in await lan.in_pod("moved", "ip", "link", "show", "lan")
+    assert macs["freed"] not in await lan.in_pod("freed", "ip", "link", "show", "lan")
 
 
 @pytest.mark.variation

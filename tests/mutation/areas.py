@@ -68,12 +68,14 @@ AREAS = {
     ),
     # These need an API server, so each survivor takes seconds.
     "stable-addresses": Area(
-        sources=tuple(f"dragoman_addresses/pool/{name}.py" for name in ("_stable", "_reservations")),
+        sources=tuple(
+            f"dragoman_addresses/pool/{name}.py" for name in ("_stable", "_reservations", "_choices", "_first_use")
+        ),
         tests=(
             "plugins/addresses/tests/pool/test_reservations.py",
             *(
                 f"plugins/addresses/tests/integration/test_{name}.py"
-                for name in ("guests", "holders", "ipam_claims", "stable")
+                for name in ("guests", "holders", "ipam_claims", "stable", "taken")
             ),
         ),
         # A third concern restored reservations, whose tests are too slow for this. The others are equivalent, or

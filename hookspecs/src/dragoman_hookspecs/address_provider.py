@@ -37,11 +37,12 @@ def assign_addresses(request: AssignAddresses) -> AssignedAddresses:
 
     When: during prepare, after the ledger row is durable and before ``setup_device``.
     How often: once per lease; again after ``release_addresses`` if the attempt failed or was interrupted. With the
-    descriptor's ``replaces_taken``, also during an attach, for addresses that are ``taken``.
+    descriptor's ``replaces_taken`` or ``follows_source``, also around an attach, with ``lease.assigned`` set.
     May already be true: the claim had other addresses in an earlier attempt.
     Never: return an address that another lease holds, on any node.
-    Raises: any error fails the claim with its message. Core then calls ``release_addresses``, unless the request has
-    ``taken``. That lease must keep its addresses.
+    Raises: any error fails the claim with its message. Core then calls ``release_addresses``, unless
+    ``lease.assigned`` is set. That lease must keep its addresses. After ``AttachPending``, its pod does not start
+    with them.
     """
 
 

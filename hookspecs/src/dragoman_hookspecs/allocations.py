@@ -333,7 +333,8 @@ class AssignedAddresses:
     Fixed and requested addresses are not among them, nor are those that the owner had before."""
     is_mac_unproven: bool = False
     """Whether the addresses outlast the pod, and no link of this cluster has had them yet. Another cluster may then use
-    them with the same MAC, so the link probes from another one."""
+    them with the same MAC, so the link probes from another one. The first attach clears this and ``drawn``, which the
+    provider sees in the lease of later hooks."""
     remote_subnets: tuple[str, ...] | None = None
     """The subnets that the link's network has on other nodes, and for which the source knows no router. None if the
     provider does not report them."""

@@ -213,6 +213,9 @@ class AddressProvider(Descriptor):
     the reason as a warning."""
     replaces_taken: bool = False
     """Whether ``assign_addresses`` handles ``AssignAddresses.taken``. Otherwise the pod waits for its address."""
+    follows_source: bool = False
+    """Whether ``assign_addresses`` may be called again without ``taken``, while a pod waits after a conflict. It then
+    returns what the source has for the device now, such as a corrected address, and keeps the rest."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -48,6 +48,7 @@ pool_provider = AddressProvider(
     concurrent=256,  # Every pod of a node may wait for an address. Threads start on demand.
     check_source=pool_name_error,
     replaces_taken=True,
+    follows_source=True,
 )
 cni_provider = AddressProvider(
     type="cni",

@@ -177,6 +177,11 @@ def addresses_of(assigned: AssignedAddresses) -> tuple[int, ...]:
     return tuple(ipset.number(address, assigned.state.get("network", "")) for address in assigned.addresses)
 
 
+def drawn_of(assigned: AssignedAddresses, families: Collection[int]) -> tuple[str, ...]:
+    """Return the value of ``AssignedAddresses.drawn`` if the pool has drawn the addresses of these IP families."""
+    return tuple(address for address in assigned.addresses if ipset.family(ipset.number(address)) in families)
+
+
 @dataclass(frozen=True, slots=True)
 class RefusedPool:
     """A pool that serves no claim; reason and message are those of its ``Ready`` condition."""

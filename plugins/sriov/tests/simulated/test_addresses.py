@@ -74,6 +74,22 @@ def test_the_link_gets_the_claims_mac_although_the_pf_already_shows_it(node):
     assert node.link("address") == MAC
 
 
+@pytest.mark.parametrize("profile", [IGB, MLX5])
+@pytest.mark.parametrize("mac", [OTHER_MAC, None])
+def test_a_vf_is_set_up_again_from_its_plan_when_its_fixed_mac_is_corrected(node, mac):
+    before = node.state()
+    record = node.prepare(mac=MAC)
+    node.bench.free(record)
+
+    allocation = replace(record.allocation, parameters=replace(record.allocation.parameters, mac=mac))
+    record = replace(record, allocation=allocation, prepared=node.bench.setup(allocation, record.plan))
+    assert node.link("address") == mac if mac else node.link("address") != MAC
+    assert not node.bench.verify(record)[0].drift
+
+    node.bench.free(record)
+    assert node.state() == before
+
+
 @pytest.mark.parametrize("profile", [IGB, ICE])
 def test_a_mac_that_was_set_on_the_pf_during_a_claim_is_removed(node):
     record = node.prepare()

@@ -22,6 +22,7 @@ from loguru import logger
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AttachmentState
 from dragoman.model.claims import runtimes
+from dragoman.model.claims.addresses import once_used
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import as_prepared
 from dragoman.plugins.hooks import PluginMissing
@@ -124,7 +125,15 @@ async def _finish_attach(
         await link_steps.run(context, "after_attach", row, attachment)
 
     context.ledger.put_attachments([replace(attachment, state=AttachmentState.ATTACHED)])
+    _record_first_use(context, row)
     _log(row, sandbox, f"is in {sandbox}" + (f" as {attached.interface}" if attached.interface else ""))
+
+
+def _record_first_use(context: EngineContext, row: AllocationRow) -> None:
+    """Store that a link has had addresses that outlast its pod. That costs one fsync in the life of those addresses."""
+    row = context.ledger.allocation(row.key) or row
+    if row.addresses and row.addresses.is_mac_unproven:
+        context.ledger.put_allocations([replace(row, addresses=once_used(row.addresses))])
 
 
 def _may_probe(context: EngineContext, row: AllocationRow, sandbox: Sandbox) -> bool:
@@ -175,6 +184,7 @@ async def presence(context: EngineContext, row: AllocationRow, attachment: Attac
     _netns(context, attachment.sandbox)  # raises if the namespace is hidden
     # Hold the namespace again, because a restart of the agent has released it.
     context.links.held_namespaces.hold(row.key, attachment.netns)
+    _record_first_use(context, row)  # An earlier release has attached the link, or the ledger was rebuilt.
     if not isinstance(row.target, Link):
         return Presence.PRESENT  # only its manager can tell
 

@@ -129,6 +129,8 @@ class TakenAddresses:
             if _ips(row.addresses.drawn).intersection(row.conflicts):
                 address, mac = next(iter(row.conflicts.items()))
                 raise DeviceError(f"address {address} is already used by {mac}, {_NO_OTHER}: {error}") from error
+            if isinstance(error, AttachPending):  # Its corrected address is not free yet.
+                raise DeviceError(str(error)) from error
             return row  # The pod need not wait for the API server, or for an edit that it cannot follow.
 
     async def _replace(

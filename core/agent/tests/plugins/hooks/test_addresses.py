@@ -1,4 +1,4 @@
-"""Which leases an address provider is shown when a rebuild of the ledger ends."""
+"""Which leases an address provider is shown when a rebuild of the ledger ends, and when it is asked to assign."""
 
 from dataclasses import replace
 
@@ -56,3 +56,25 @@ async def test_a_provider_cannot_ignore_a_requested_address(tmp_path, alloc):
     with pytest.raises(DeviceError, match="provider test did not assign 2001:db8::7;"):
         await hooks.addresses.assign(replace(alloc(), parameters=parameters))
     await hooks.stop()
+
+
+@pytest.mark.parametrize(
+    ("flag", "taken", "is_asked"),
+    [
+        ("replaces_taken", {"192.0.2.9": "02:00:00:00:00:aa"}, True),
+        ("replaces_taken", {}, False),
+        ("follows_source", {"192.0.2.9": "02:00:00:00:00:aa"}, False),
+        ("follows_source", {}, True),
+    ],
+)
+async def test_a_provider_assigns_again_only_as_its_descriptor_allows(tmp_path, alloc, flag, taken, is_asked):
+    descriptor = AddressProvider(type="test", settings_key="test", create=lambda *_: Provider(), **{flag: True})
+    context = Context(node_name="n", driver_name="d", state_dir=tmp_path, cdi_dir=tmp_path)
+    hooks = Hooks(load_descriptors([("test", descriptor)], None, context=lambda _: context))
+    allocation = replace(alloc(), parameters=Parameters(address_from={"test": "a"}))
+    former = AssignedAddresses(addresses=("192.0.2.9/24",))
+    await hooks.start()
+    await hooks.addresses.recover([], complete=True)
+    assigned = await hooks.addresses.assign(allocation, former=former, taken=taken)
+    await hooks.stop()
+    assert assigned == (ASSIGNED if is_asked else former)

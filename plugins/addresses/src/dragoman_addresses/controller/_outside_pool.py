@@ -6,6 +6,9 @@ would be kept from the pool that has the range now.
 An address is freed once no pod has it, and it has been outside for the retention time. That time is counted in an
 annotation of the reservation, so a restart of the controller does not prolong it. Only a pool that is *in force*
 counts: one that is missing, retired, refused or edited by hand frees nothing.
+
+A fixed address that an edit has replaced is freed without that delay. Only an item with a MAC leaves one behind,
+because the MAC names its reservation.
 """
 
 import json
@@ -14,6 +17,7 @@ from collections import defaultdict
 from typing import NamedTuple
 
 from dragoman_addresses.controller._watches import PoolRecord, Watches
+from dragoman_addresses.pool import _fixed
 from dragoman_addresses.pool._reservations import FIXED, OUTSIDE_POOL, RESERVATIONS, Reservation, find
 from dragoman_addresses.spec import POOLS, Pool, StoredPool
 from dragoman_hookspecs import Cluster, Context, JsonObject, api_path
@@ -39,6 +43,8 @@ class OutsidePool:
         self._logger = context.logger
         self._watches = watches
         self._retention = retention_seconds
+        self._clock_offset = time.time() - time.monotonic()
+        """Turns the monotonic time into a time of day, which a step of the system's clock then does not move."""
         self._by_pool: defaultdict[str, set[str]] = defaultdict(set)
         """The names of each pool's reservations."""
         self.queue = WorkQueue(self._reconcile, context.logger)
@@ -69,11 +75,12 @@ class OutsidePool:
         if not (version and record and isinstance(pool := record.stored.pool, Pool)):
             return
 
-        now, recorded = time.time(), _recorded(reservation, version)
+        now, recorded = self._clock_offset + time.monotonic(), _recorded(reservation, version)
         contains = pool.contains if reservation.owner.kind == FIXED else pool.assigns
         outside = (address for address in reservation.addresses if not contains(address))
         since = {address: parse_time(recorded.get(ipset.label(address))) or now for address in outside}
         expired = [address for address, start in since.items() if now - start >= self._retention]
+        expired = sorted({*expired, *_fixed.superseded(reservation, pool)})
         value = _annotation(version, since) if since else ""
 
         # The event of each write causes the next pass, as does that of a write which has come first.

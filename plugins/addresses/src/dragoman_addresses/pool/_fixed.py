@@ -38,8 +38,20 @@ def owner_of(slot: Slot) -> Owner:
 
 def is_wanted(reservation: Reservation, pool: Pool) -> bool:
     """Return whether the pool still has the slot of a reservation."""
-    items = (item for item in pool.fixed if item.spec.namespace == reservation.namespace)
-    return any(owner_of(slot) == reservation.owner for item in items for slot in item.slots)
+    return _slot_of(reservation, pool) is not None
+
+
+def superseded(reservation: Reservation, pool: Pool) -> list[int]:
+    """Return a reservation's addresses for which its slot has others now, as after an edit of an item with a MAC."""
+    slot = _slot_of(reservation, pool)
+    fixed = {ipset.family(address): address for address in slot.addresses} if slot else {}
+    return [address for address in reservation.addresses if fixed.get(ipset.family(address), address) != address]
+
+
+def _slot_of(reservation: Reservation, pool: Pool) -> Slot | None:
+    owner = reservation.owner
+    items = (item for item in pool.fixed if owner.kind == FIXED and item.spec.namespace == reservation.namespace)
+    return next((slot for item in items for slot in item.slots if owner_of(slot) == owner), None)
 
 
 def check_static(request: AssignAddresses, pool: Pool) -> None:
@@ -113,10 +125,10 @@ def _stored(cluster: Cluster, identities: Sequence[Identity]) -> dict[str, Reser
     return {each.name: each for each in (*(identity.blank for identity in identities), *found)}
 
 
-def vacate(cluster: Cluster, identity: Identity, pool: Pool) -> bool:
-    """Take an identity's fixed addresses from the reservations that no pod holds. Returns whether there were any.
+def vacate(cluster: Cluster, identity: Identity, pool: Pool, lease: str) -> bool:
+    """Take an identity's fixed addresses from the reservations that no other lease holds. Raises ``DragomanError``.
 
-    Raises ``DragomanError``.
+    Returns whether there were any. ``lease`` itself holds one if its item got another MAC while its pod waited.
     """
     if identity.fixed is None or pool.hand_edited:
         return False
@@ -127,12 +139,14 @@ def vacate(cluster: Cluster, identity: Identity, pool: Pool) -> bool:
         for block in blocks:
             owners = [each["name"] for each in objects_at(block, "metadata", "ownerReferences") if each["kind"] == KIND]
             other = read_reservation(cluster, owners[0]) if owners and owners[0] != identity.blank.name else None
+            if other is None or any(holder.lease != lease for holder in other.holders):
+                continue
             # The stable addresses of another pool belong to that pool's name.
-            if other is None or other.holders or not (other.pool == pool.name or other.owner.kind == FIXED):
+            if not (other.pool == pool.name or other.owner.kind == FIXED):
                 continue
             # The write fails if a pod has taken the reservation meanwhile. A later one deletes the unlisted block.
             rest = tuple(kept for kept in other.addresses if kept != address)
-            if other.with_holders(()).with_addresses(rest).write(cluster):
+            if other.with_holders(other.holders).with_addresses(rest).write(cluster):
                 cluster.delete(api_path(BLOCKS, block["metadata"]["name"]), uid=block["metadata"]["uid"])
                 is_vacated = True
     return is_vacated

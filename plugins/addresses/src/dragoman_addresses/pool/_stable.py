@@ -15,17 +15,18 @@ Addresses are integers, see ``ipset``. A *restored* reservation was recreated fr
 import contextlib
 import threading
 import time
-from collections import deque
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from http import HTTPStatus
 
+from dragoman_addresses.pool import _first_use
+from dragoman_addresses.pool._choices import Choices, addresses_in_use, choose_address
+from dragoman_addresses.pool._first_use import FirstUse
 from dragoman_addresses.pool._identity import Identity
 from dragoman_addresses.pool._ip_pools import IpPoolReader
 from dragoman_addresses.pool._ipam_claims import check_one_interface, check_user, inherit_restored, is_migration
 from dragoman_addresses.pool._matching import LAST_USE
 from dragoman_addresses.pool._pods import has_pod
-from dragoman_addresses.pool._requested import obtain
 from dragoman_addresses.pool._reservations import (
     FIXED,
     MACHINE_INSTANCE,
@@ -38,12 +39,13 @@ from dragoman_addresses.pool._reservations import (
     find,
     read_reservation,
 )
-from dragoman_addresses.pool._waiting import AddressUnavailable, Exhausted
+from dragoman_addresses.pool._waiting import AddressUnavailable
 from dragoman_addresses.pool._whereabouts import KEPT, Whereabouts
 from dragoman_addresses.pool.blocks import HOLDER_LABEL, NodeBlocks, State, holder_label
 from dragoman_addresses.pool.cache import ANY_REFUSAL
-from dragoman_addresses.spec import Pool, addresses_of
+from dragoman_addresses.spec import Pool, addresses_of, drawn_of
 from dragoman_hookspecs import (
+    AddressLease,
     ApiRefused,
     AssignAddresses,
     AssignedAddresses,
@@ -57,7 +59,6 @@ from dragoman_hookspecs import (
 from dragoman_kit.controllers import Informer, WorkQueue
 from dragoman_kit.nodes import NodeState, shutdown_advice
 from dragoman_kit.pools import ipset
-from dragoman_kit.pools.ipset import IpSet
 
 _NOT_SET_UP = (HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN, HTTPStatus.UNPROCESSABLE_ENTITY)
 """The API server's answers if the CRD is missing, RBAC denies the request, or the CRD's schema refuses the object."""
@@ -88,18 +89,6 @@ def setup_advice(pool: Pool) -> Iterator[None]:
         raise refusal(f"{pool.title} cannot keep addresses: {error}; {advice}") from error
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Choices:
-    """What limits the choice of a reservation's addresses."""
-
-    requested: Mapping[int, int]
-    """The addresses that the claim asks for, by IP family."""
-    held: IpSet
-    """The addresses that a node or a device has from elsewhere. A reservation that has one of them is refused."""
-    avoided: IpSet
-    """Further addresses that are never chosen as a new one. A reservation that already has one keeps it."""
-
-
 class StableAddresses:
     """The reservations that this node holds.
 
@@ -126,10 +115,12 @@ class StableAddresses:
         self._leases = dict.fromkeys(unfinished) | names
         """The name of each lease's reservation, also while it is being assigned.
 
-        It is None for a lease whose assignment the previous run began and did not finish.
+        It is None for a lease that keeps every reservation that names it: one that is being reassigned, or whose
+        assignment the previous run began and did not finish.
         """
-        self._ended = deque[str](maxlen=_ENDED_KEPT)
-        """The leases that were released here. A restore of etcd can bring them back as holders, with their pods."""
+        self._ended = dict.fromkeys(answers.keys() - names.keys(), False)
+        """The leases that have left a reservation here, or have ordinary addresses. A restore of etcd can bring them
+        back as holders, with their pods. The value is True if no link had the reservation's addresses."""
         self._displaced: set[str] = set()
         """The leases whose loss of their reservation has been logged."""
 
@@ -158,6 +149,7 @@ class StableAddresses:
         """Make the request's lease a holder of its reservation, and return the reservation's addresses.
 
         ``identity`` says which reservation that is. Its ``blank`` is the reservation as it would be newly created.
+        For a lease that has addresses already, call this within ``reassigning``.
 
         Raises ``AddressUnavailable`` or another ``DragomanError``.
         """
@@ -170,11 +162,12 @@ class StableAddresses:
             label=self._label,
             instance=identity.instance,
         )
-        self._assigned.pop(holder.lease, None)
-        earlier_name = self._leases.get(holder.lease)
-        self._leases[holder.lease] = blank.name
-        if earlier_name and earlier_name != blank.name:
-            self._queue.add(earlier_name)
+        if request.lease.assigned is None:  # Otherwise ``reassigning`` does this.
+            self._assigned.pop(holder.lease, None)
+            earlier_name = self._leases.get(holder.lease)
+            self._leases[holder.lease] = blank.name
+            if earlier_name and earlier_name != blank.name:
+                self._queue.add(earlier_name)
 
         self._watch(HOLDER_LABEL)
         with setup_advice(pool):
@@ -185,7 +178,7 @@ class StableAddresses:
             check_user(stored, identity)  # refuses an IPAMClaim that another pool or workload has used
             if identity.last_use:
                 stored = stored.with_annotation(LAST_USE, identity.last_use)
-            reservation = self._hold(stored, holder)
+            reservation = self._hold(stored, holder, request)
 
         if pool.hand_edited and not all(map(pool.assigns, reservation.addresses)):
             raise AddressUnavailable(
@@ -195,8 +188,12 @@ class StableAddresses:
 
         # A second holder is the target of a migration, which must get exactly the addresses that the source has.
         shared = len(reservation.holders) > 1
-        addresses = _in_use(reservation, pool) if shared else self._choose(reservation, pool, choices)
-        assigned = pool.configuration(addresses)
+        if not shared:
+            reservation = self._choose(reservation, request, pool, choices)
+        assigned = pool.configuration(addresses_in_use(reservation, pool) if shared else reservation.addresses)
+        if first_use := _first_use.read(reservation):
+            drawn = drawn_of(assigned, set(first_use.drawn_families).difference(choices.requested))
+            assigned = replace(assigned, drawn=drawn, is_mac_unproven=True)
         # A virtual machine has a MAC of its own, so its links do not get the reservation's. If a migration's target had
         # the same MAC as its source, it would draw the traffic to its own switch port.
         mac = None if blank.owner.can_migrate or identity.instance else reservation.mac
@@ -209,6 +206,35 @@ class StableAddresses:
         self._assigned[holder.lease] = answer
         return answer
 
+    @contextlib.contextmanager
+    def reassigning(self, lease: AddressLease, identity: Identity | None) -> Iterator[None]:
+        """Keep a lease's reservation while the block assigns it other addresses, and give up the one that is left over.
+
+        ``identity`` is that of the new addresses, and None for ordinary ones. After an error the lease is unchanged.
+        """
+        if lease.assigned is None:
+            yield
+            return
+
+        self._leases[lease.id] = None
+        former = self._assigned.pop(lease.id, None)
+        try:
+            yield
+        except BaseException:
+            if former:
+                self._assigned[lease.id] = former
+            raise
+        finally:
+            self._end(lease.id, is_unused=former is None or lease.assigned.is_mac_unproven)
+            if answer := self._assigned.get(lease.id):
+                self._leases[lease.id] = answer.state[STATE_KEY]
+            else:
+                del self._leases[lease.id]
+            if former:
+                self._queue.add(former.state[STATE_KEY])
+            if identity:
+                self._queue.add(identity.blank.name)
+
     def is_first_holder(self, lease: str) -> bool:
         """Return whether the watch shows that no other lease holds the reservation ahead of this one."""
         watched = self._informers[HOLDER_LABEL].get(self._leases.get(lease) or "")
@@ -218,18 +244,18 @@ class StableAddresses:
         """Return whether a lease has a reservation, or is about to get one."""
         return lease in self._leases
 
-    def release(self, lease: str) -> None:
+    def release(self, lease: AddressLease) -> None:
         """Give up a lease's reservation in the background, so that a pod can end while the API server is away."""
-        self._assigned.pop(lease, None)
-        self._displaced.discard(lease)
-        if lease not in self._leases:
+        self._assigned.pop(lease.id, None)
+        self._displaced.discard(lease.id)
+        if lease.id not in self._leases:
             return
 
-        if name := self._leases.pop(lease):
-            self._ended.append(lease)
-            self._queue.add(name)
-        else:  # Which reservation an unfinished assignment has taken is unknown, so search for it.
-            self._queue.add(_LEFTOVERS)
+        if name := self._leases[lease.id]:
+            self._end(lease.id, is_unused=bool(lease.assigned and lease.assigned.is_mac_unproven))
+        del self._leases[lease.id]
+        # Which reservation an unfinished assignment has taken is unknown, so search for it.
+        self._queue.add(name or _LEFTOVERS)
 
     def close(self) -> None:
         """Stop giving up reservations, because one that names this node from now on may be the next agent's."""
@@ -238,9 +264,21 @@ class StableAddresses:
         for informer in self._informers.values():
             informer.stop()
 
-    def _hold(self, reservation: Reservation, holder: Holder) -> Reservation:
+    def _end(self, lease: str, *, is_unused: bool) -> None:
+        self._ended[lease] = is_unused
+        for oldest in list(self._ended)[:-_ENDED_KEPT]:
+            self._ended.pop(oldest, None)
+
+    def _hold(self, reservation: Reservation, holder: Holder, request: AssignAddresses) -> Reservation:
         """Write the holder into a reservation. Raises ``AddressUnavailable`` while another pod may use it."""
         what = reservation.title
+        first_use = _first_use.of_holder(reservation, holder, request)
+
+        # A pod that waits for another machine's address asks at each retry, which must not cost a write.
+        former = request.lease.assigned
+        is_held = former and former.state.get(STATE_KEY) == reservation.name and reservation.holders == (holder,)
+        if is_held and first_use == _first_use.read(reservation):
+            return reservation
 
         # The same lease replaces its earlier entry.
         holders = [
@@ -264,7 +302,8 @@ class StableAddresses:
             self._watch(SECOND_LABEL)
 
         is_being_removed = reservation.deleted and not reservation.holders
-        held = None if is_being_removed else reservation.with_holders(holders).write(self._cluster)
+        changed = _first_use.recorded(reservation.with_holders(holders), first_use)
+        held = None if is_being_removed else changed.write(self._cluster)
         if not held:
             raise AddressUnavailable(
                 f"AddressReservation {reservation.name} is being changed or deleted; the kubelet will retry"
@@ -286,7 +325,7 @@ class StableAddresses:
         node = holders[0].node if len(holders) == 1 else "NAME"
         return f"{why}; if that node is down, {shutdown_advice(node)}"
 
-    def _choose(self, reservation: Reservation, pool: Pool, choices: Choices) -> tuple[int, ...]:
+    def _choose(self, reservation: Reservation, request: AssignAddresses, pool: Pool, choices: Choices) -> Reservation:
         """Choose and store the addresses of a reservation that has no other holder.
 
         If the pool shares its ranges with the IPAM plugin whereabouts, they are also recorded in that plugin's objects.
@@ -294,7 +333,7 @@ class StableAddresses:
 
         def allocate(free: Pool) -> tuple[int, ...]:
             nonlocal reservation
-            reservation = self._with_addresses(reservation, free, choices)
+            reservation = self._with_addresses(reservation, request, free, choices)
             return reservation.addresses
 
         # The records belong to no node, because a stable address outlives its use here. ``assign`` calls ``allocate``
@@ -302,12 +341,16 @@ class StableAddresses:
         whereabouts = Whereabouts(
             self._cluster, node=KEPT, driver=self._driver, clock=time.monotonic, reader=self._ip_pools
         )
-        return whereabouts.assign(pool, allocate)
+        whereabouts.assign(pool, allocate)
+        return reservation
 
-    def _with_addresses(self, reservation: Reservation, pool: Pool, choices: Choices) -> Reservation:
+    def _with_addresses(
+        self, reservation: Reservation, request: AssignAddresses, pool: Pool, choices: Choices
+    ) -> Reservation:
         """Store an address of each family, in a block of the reservation. Only its sole holder changes its blocks."""
-        if reservation.owner.kind == FIXED:
-            # Two pods whose fixed addresses were swapped would each keep the one that the other waits for.
+        # Two pods whose fixed addresses were swapped would each keep the one that the other waits for. A lease that
+        # has its addresses already must keep them if this fails.
+        if reservation.owner.kind == FIXED and request.lease.assigned is None:
             kept = tuple(own for own in reservation.addresses if choices.requested.get(ipset.family(own), own) == own)
             if kept != reservation.addresses:
                 reservation = self._write(reservation.with_addresses(kept))
@@ -321,10 +364,14 @@ class StableAddresses:
         for unlisted in [owned for owned in blocks.blocks.values() if owned.network.start not in earlier]:
             blocks.give_back(unlisted)
 
-        addresses = tuple(_address(reservation, blocks, pool, family, choices) for family in pool.usable)
+        addresses = tuple(choose_address(reservation, blocks, pool, family, choices) for family in pool.usable)
         if addresses != earlier or reservation.is_restored:
+            first_use = _first_use.read(reservation)
+            if drawn := {ipset.family(new) for new in addresses if new not in earlier}.difference(choices.requested):
+                drawn.update(first_use.drawn_families if first_use else ())
+                first_use = FirstUse(claim=request.allocation.claim_uid, drawn_families=tuple(sorted(drawn)))
             # ``taken_over`` removes the mark of a restored reservation.
-            stored = self._write(reservation.with_addresses(addresses).taken_over())
+            stored = self._write(_first_use.recorded(reservation.with_addresses(addresses).taken_over(), first_use))
 
         # Only now that the reservation no longer lists them, delete the blocks of addresses that were replaced.
         for block in list(blocks.blocks.values()):
@@ -424,8 +471,10 @@ class StableAddresses:
         # A VirtualMachineInstance keeps its addresses only while it runs, so its last holder returns them to the pool.
         ends_with_holder = reservation.owner.kind == MACHINE_INSTANCE and reservation.holders == (holder,)
         current = self._return_addresses(reservation) if ends_with_holder else reservation
-        is_written = current is not None and current.without(holder).write(self._cluster) is not None
-        if not is_written:  # Another writer came first, so start again.
+        if current is not None:
+            first_use = _first_use.read(current) if self._ended.get(holder.lease) else None
+            current = _first_use.recorded(current.without(holder), first_use).write(self._cluster)
+        if current is None:  # Another writer came first, so start again.
             self._queue.add(reservation.name)
 
     def _return_addresses(self, held: Reservation) -> Reservation | None:
@@ -476,50 +525,3 @@ class StableAddresses:
         """Return whether a pod on this node has one of the addresses without a lease."""
         unrecorded = {ipset.number(text) for text in self._unrecorded()}
         return any(ipset.on_network(address, "") in unrecorded for address in reservation.addresses)
-
-
-def _address(reservation: Reservation, blocks: NodeBlocks, pool: Pool, family: int, choices: Choices) -> int:
-    """Return the requested address of an IP family, else the earlier one, else a new one, in one of the blocks."""
-    usable = pool.usable[family]
-    earlier = next((kept for kept in reservation.addresses if kept in usable), None)
-    address = choices.requested.get(family) or earlier
-    if address is None:
-        candidates = usable - choices.held - choices.avoided
-        if (block := blocks.take(candidates, 1, pool.other_networks)) is None:
-            raise Exhausted(pool, family, candidates)
-        return block.network.start
-
-    if address in choices.held and address in pool.fixed_addresses:
-        raise DeviceError(
-            f"the fixed address {ipset.ip(address)} is in use by a node or as a static address; remove it there, or "
-            f"fix another one in {pool.origin or pool.title}"
-        )
-    if address in choices.held:
-        raise DeviceError(
-            f"the stable address {ipset.ip(address)} of {reservation.owner} is in use by a node or as a static "
-            f"address; remove it there, or exclude it from {pool.title} to get another"
-        )
-    if address not in usable:  # ``_choose`` has removed whereabouts' addresses from the pool.
-        raise AddressUnavailable(f"whereabouts has assigned the requested address {ipset.ip(address)}; ask for another")
-
-    try:
-        obtain(blocks, address)  # creates the address's block unless the reservation has it
-    except AddressUnavailable as taken:
-        if not reservation.is_restored or family in choices.requested:
-            raise
-        raise AddressUnavailable(
-            f"the restored address {ipset.ip(address)} of {reservation.owner} is not free; 'dragoman addresses' shows "
-            f"who has it; to get another address, delete AddressReservation {reservation.name}"
-        ) from taken
-    return address
-
-
-def _in_use(reservation: Reservation, pool: Pool) -> tuple[int, ...]:
-    """Return the addresses that the source of a migration has, even if the pool excludes them by now."""
-    for address in reservation.addresses:
-        if not (pool.assigns(address) or any(address in subnet.bounds for subnet in pool.subnets)):
-            raise DeviceError(
-                f"the address {ipset.ip(address)} of {reservation.owner} is no longer in a range of AddressPool "
-                f"{pool.name}; restore the range, or restart the virtual machine to give it another address"
-            )
-    return reservation.addresses

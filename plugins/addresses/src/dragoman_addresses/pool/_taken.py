@@ -2,7 +2,7 @@
 
 import threading
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from typing import Final, NamedTuple
 
 from dragoman_addresses.spec import Pool
@@ -12,6 +12,8 @@ from dragoman_kit.pools.ipset import IpSet
 from dragoman_kit.wording import some
 
 AVOID_SECONDS: Final = 600.0
+_DISTANCES: Final = (8, 32)
+"""How far a replacement keeps from the taken addresses, each as one part in this many of the pool."""
 
 
 class _Answer(NamedTuple):
@@ -71,6 +73,20 @@ class TakenAddresses:
             now = self._clock()
             self._answers = {address: answer for address, answer in self._answers.items() if now < answer.until}
             return dict(self._answers)
+
+
+def farthest_first(candidates: IpSet, taken: IpSet) -> Iterator[IpSet]:
+    """Yield ever larger parts of ``candidates`` to draw from, and at last all of them.
+
+    Machines' addresses come in runs, such as a DHCP range. With .100 taken in a /24, the first part lacks .69 to .131,
+    and the second .93 to .107.
+    """
+    last = IpSet()
+    for distance in (*(candidates.size // parts for parts in _DISTANCES), 0):
+        far = candidates - IpSet(range(run.start - distance, run.stop + distance) for run in taken.intervals)
+        if far != last:
+            yield far
+        last = far
 
 
 def _listed(answers: Mapping[int, _Answer]) -> str:

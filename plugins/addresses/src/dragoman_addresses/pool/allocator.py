@@ -13,6 +13,7 @@ import math
 from collections.abc import Callable, Iterable, Iterator, Mapping
 
 from dragoman_addresses.pool._requested import obtain
+from dragoman_addresses.pool._taken import farthest_first
 from dragoman_addresses.pool._waiting import AddressUnavailable, Exhausted
 from dragoman_addresses.pool.blocks import Block, NodeBlocks, State
 from dragoman_addresses.spec import Pool
@@ -52,11 +53,18 @@ class NodeAllocator:
         self.contested: dict[int, float] = {}
         """Since when each leased address has been found in another's block."""
 
-    def assign(self, lease: str, pool: Pool, requested: Mapping[int, int] | None = None) -> tuple[int, ...]:
-        """Assign one address per IP family of the pool; ``requested`` is by family. Raises ``DragomanError``."""
-        self.leases.pop(lease, None)
-        named = {family: self._requested(pool, address) for family, address in (requested or {}).items()}
-        addresses = tuple(named.get(family) or self._address(pool, family) for family in pool.usable)
+    def assign(
+        self, lease: str, pool: Pool, requested: Mapping[int, int] | None = None, far_from: IpSet | None = None
+    ) -> tuple[int, ...]:
+        """Assign one address per IP family of the pool; ``requested`` is by family. Raises ``DragomanError``.
+
+        The lease keeps those of its addresses that the pool still has. A new one keeps away from ``far_from``.
+        """
+        chosen = {ipset.family(address): address for address in self.leases.pop(lease, ()) if pool.assigns(address)}
+        chosen |= {family: self._requested(pool, address) for family, address in (requested or {}).items()}
+        addresses = tuple(
+            chosen.get(family) or self._address(pool, family, far_from or IpSet()) for family in pool.usable
+        )
         self.leases[lease] = addresses
         return addresses
 
@@ -154,28 +162,32 @@ class NodeAllocator:
         obtain(self.node, address)
         return address
 
-    def _address(self, pool: Pool, family: int) -> int:
+    def _address(self, pool: Pool, family: int, far_from: IpSet) -> int:
         """Return a free address of an IP family from the node's blocks, and take another block if they have none."""
         usable = pool.usable[family]
         used = self.used(pool.network)
+        # An address in use is in no block between the deletion of its block and the next ``protect``.
+        candidates = usable - IpSet.of(used)
+        # A new block is as large as the number of the pool's addresses in use here.
+        used_from_pool = len([number for number in used if number in usable])
+        size = min(max(used_from_pool, FIRST_BLOCK), LARGEST_BLOCK)
+
+        for part in farthest_first(candidates, far_from):
+            if (address := self._in_own_block(part, pool)) is not None:
+                return address
+            if block := self.node.take(part, size, pool.other_networks):
+                block.confirmed_at = self._clock()
+                return block.network.start
+        raise Exhausted(pool, family, candidates)
+
+    def _in_own_block(self, candidates: IpSet, pool: Pool) -> int | None:
         kept = (block for block in self.node.blocks.values() if not block.wanted)
-        free = {number: block for block in kept for number in block.network if number not in used}
+        free = {number: block for block in kept for number in block.network if number in candidates}
 
         # The address that was free the longest is least likely to be in a neighbour's cache or a connection table.
         is_assignable = functools.cache(lambda uid: self._is_assignable(self.node.blocks[uid], pool))
-        for address in sorted(free, key=self._released_at):
-            if address in usable and is_assignable(free[address].uid):
-                return address
-
-        # No block has a free address. Take one that is as large as the number of the pool's addresses in use here.
-        used_from_pool = len([number for number in used if number in usable])
-        size = min(max(used_from_pool, FIRST_BLOCK), LARGEST_BLOCK)
-        # An address in use is in no block between the deletion of its block and the next ``protect``.
-        candidates = usable - IpSet.of(used)
-        if (block := self.node.take(candidates, size, pool.other_networks)) is None:
-            raise Exhausted(pool, family, candidates)
-        block.confirmed_at = self._clock()
-        return block.network.start
+        by_age = sorted(free, key=self._released_at)
+        return next((address for address in by_age if is_assignable(free[address].uid)), None)
 
     def _is_assignable(self, block: Block, pool: Pool) -> bool:
         """Return whether a block is still this node's, and not wanted. It is read again unless that was just done."""

@@ -15,9 +15,11 @@ import functools
 import threading
 import time
 from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
 from http import HTTPStatus
 
 from dragoman_addresses.pool import _fixed, _groups, _ipam_claims, _known, _namespaces, _version
+from dragoman_addresses.pool._choices import Choices
 from dragoman_addresses.pool._full_pool import FullPools
 from dragoman_addresses.pool._guests import GuestLink
 from dragoman_addresses.pool._identity import Identity, identify
@@ -25,7 +27,7 @@ from dragoman_addresses.pool._ip_pools import IpPoolReader, container_id
 from dragoman_addresses.pool._pods import StartingPods
 from dragoman_addresses.pool._requested import requested
 from dragoman_addresses.pool._reservations import DAEMON_SET, MACHINE_INSTANCE, STATE_KEY, read_reservation
-from dragoman_addresses.pool._stable import Choices, CrdOutdated, StableAddresses, setup_advice
+from dragoman_addresses.pool._stable import CrdOutdated, StableAddresses, setup_advice
 from dragoman_addresses.pool._static_check import StaticCheck
 from dragoman_addresses.pool._taken import TakenAddresses
 from dragoman_addresses.pool._waiting import AddressUnavailable, Exhausted, Waiters
@@ -35,12 +37,14 @@ from dragoman_addresses.pool.allocator import NodeAllocator
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.pool.cache import PoolCache
 from dragoman_addresses.settings import PoolSettings
-from dragoman_addresses.spec import Pool, StoredPool, addresses_of
+from dragoman_addresses.spec import Pool, StoredPool, addresses_of, drawn_of
 from dragoman_hookspecs import (
+    AddressLease,
     ApiRefused,
     ApplySettings,
     AssignAddresses,
     AssignedAddresses,
+    AttachPending,
     CheckAddresses,
     CheckStandby,
     Cluster,
@@ -108,8 +112,8 @@ class PoolProvider:
         """Assign from a block of this node, and take another block if they are full."""
         if self._session is None:
             raise DeviceError(f"AddressPool {request.lease.source} cannot be read without an API server")
-        if request.taken:
-            return self._session.replace(request)
+        if request.lease.assigned:
+            return self._session.reassign(request)
         return self._session.assign(request, self._settings.wait_seconds)
 
     @hookimpl
@@ -122,7 +126,7 @@ class PoolProvider:
     def release_addresses(self, request: ReleaseAddresses) -> None:
         """Release a lease's addresses on this node. Their block is returned later, once it has been idle."""
         if self._session:
-            self._session.release(request.lease.id)
+            self._session.release(request.lease)
 
     @hookimpl
     def check_standby(self, request: CheckStandby) -> bool:
@@ -194,21 +198,29 @@ class _Session:
         except Exhausted as error:
             raise AddressUnavailable(self._full_pools.message(error) + self._taken.note(error.pool)) from error
         self._assigned[request.lease.id] = assigned
-        if guest:
+        if guest and request.lease.assigned is None:
             self._warning_checks.add(request, functools.partial(guest.warn_unless_kept, assigned))
         return assigned
 
-    def replace(self, request: AssignAddresses) -> AssignedAddresses:
-        """Avoid the addresses that other machines have, and assign others unless they are those of a reservation."""
-        lease = request.lease
-        assert lease.assigned is not None
-        if STATE_KEY in lease.assigned.state:
-            return lease.assigned
+    def reassign(self, request: AssignAddresses) -> AssignedAddresses:
+        """Exchange a lease's drawn addresses that other machines have, and follow an edit of the pool."""
+        lease, former = request.lease, request.lease.assigned
+        assert former is not None
+        if request.taken:
+            # Releases before 0.1.10 did not mark ordinary addresses as drawn.
+            drawn = former.drawn or (() if STATE_KEY in former.state else former.addresses)
+            numbers = set(map(ipset.number, drawn))
+            taken = {address: mac for address, mac in request.taken.items() if ipset.number(address) in numbers}
+            if not taken:
+                return former
+            self._taken.add(self._cache.pool(lease.source, request.allocation.claim_namespace), taken)
+            self._wakeup.set()
 
-        self._taken.add(self._cache.pool(lease.source, request.allocation.claim_namespace), request.taken)
-        self._wakeup.set()
-        # Do not wait for an address: the runtime starts no other pod meanwhile, and the agent retries anyway.
-        return self.assign(request, timeout=0)
+        # Do not wait for an address: the runtime may start no other pod meanwhile, and the agent retries anyway.
+        try:
+            return self.assign(request, timeout=0)
+        except AddressUnavailable as busy:
+            raise AttachPending(str(busy)) from busy
 
     def _wait_for_addresses(
         self, request: AssignAddresses, guest: GuestLink | None, timeout: float
@@ -264,7 +276,8 @@ class _Session:
         try:
             wanted = requested(request, pool, all_pools)
             lasting = self._lasting_identity(pool, request, identity, guest)
-            return _version.with_routes_of(self._assign_from(pool, request, wanted, lasting, orphans), request, pool)
+            with self._stable.reassigning(request.lease, lasting):
+                assigned = self._assign_from(pool, request, wanted, lasting, orphans)
         except Exhausted as error:
             # Normally the controller asks nodes for their free addresses, once it has marked the pool as low. That
             # does not happen while it is down, or if whereabouts has most of the addresses. Then this node asks.
@@ -275,6 +288,10 @@ class _Session:
                 finally:
                     self._asking.release()
             raise
+
+        if STATE_KEY in assigned.state:
+            self._release_ordinary(request.lease.id)  # It has some if it has been given a fixed address since.
+        return _version.with_routes_of(assigned, request, pool)
 
     def _assign_from(
         self, pool: Pool, request: AssignAddresses, wanted: dict[int, int], lasting: Identity | None, orphans: IpSet
@@ -287,21 +304,20 @@ class _Session:
             wanted = {ipset.family(address): address for address in lasting.fixed.addresses} | wanted
         pool = pool.including(wanted.values())
 
-        # ``held`` are the addresses that nodes and devices have from elsewhere. ``routers`` are gateways, Services and
-        # the machines that have answered a probe. Theirs are assigned only to a claim that asks for them.
+        # ``held`` are the addresses that nodes and devices have from elsewhere. Those of gateways, Services and the
+        # machines that have answered a probe are assigned only to a claim that asks for them.
         held = _known.held(request, pool)
-        routers = IpSet((*_known.routers(request, pool).intervals, *self._taken.addresses().intervals))
-        routers = IpSet((*routers.intervals, *pool.service_addresses.intervals)) - IpSet.of(wanted.values())
+        asked_for = IpSet.of(wanted.values())
+        routers = IpSet((*_known.routers(request, pool).intervals, *pool.service_addresses.intervals)) - asked_for
 
         if lasting:
             used = IpSet.of(self._allocator.used(pool.network))
-            choices = Choices(
-                requested=wanted, held=held, avoided=IpSet((*routers.intervals, *orphans.intervals, *used.intervals))
-            )
+            avoided = IpSet((*routers.intervals, *orphans.intervals, *used.intervals))
+            choices = Choices(requested=wanted, held=held, avoided=avoided, taken=self._taken.addresses)
             try:
                 return self._stable.assign(request, lasting, pool, choices)
             except AddressUnavailable:
-                if not _fixed.vacate(self._cluster, lasting, pool):
+                if not _fixed.vacate(self._cluster, lasting, pool, request.lease.id):
                     raise
                 return self._stable.assign(request, lasting, pool, choices)
             except CrdOutdated:
@@ -311,10 +327,16 @@ class _Session:
 
         with self._locked(), self._allocator.undone_on_error(request.lease.id):
             self._sources[request.lease.id] = pool.name
-            allocate = functools.partial(self._allocator.assign, request.lease.id, requested=wanted)
+            # Read under the lock, because the pod before may just have released an address that it found taken.
+            taken = self._taken.addresses()
+            left = pool.without(held).without(routers).without(orphans).without(taken - asked_for)
+            # Only a replacement keeps its distance. For a new pod, a further block would cost requests.
+            far_from = taken if request.lease.assigned else None
+            allocate = functools.partial(self._allocator.assign, request.lease.id, requested=wanted, far_from=far_from)
             # This calls ``allocate`` with what is left of the pool. It also skips the addresses of whereabouts, if any.
-            addresses = self._whereabouts.assign(pool.without(held).without(routers).without(orphans), allocate)
-            return pool.configuration(addresses)
+            addresses = self._whereabouts.assign(left, allocate)
+            assigned = pool.configuration(addresses)
+        return replace(assigned, drawn=drawn_of(assigned, pool.usable.keys() - wanted.keys()))
 
     def _lasting_identity(
         self, pool: Pool, request: AssignAddresses, identity: Callable[[], Identity | None], guest: GuestLink | None
@@ -354,10 +376,13 @@ class _Session:
     def is_standby(self, lease: str) -> bool:
         return not self._stable.is_first_holder(lease)
 
-    def release(self, lease: str) -> None:
-        self._assigned.pop(lease, None)
-        self._allocator.release(lease)
+    def release(self, lease: AddressLease) -> None:
+        self._assigned.pop(lease.id, None)
         self._stable.release(lease)
+        self._release_ordinary(lease.id)
+
+    def _release_ordinary(self, lease: str) -> None:
+        self._allocator.release(lease)
         if source := self._sources.pop(lease, None):
             # Have the pool read again: if it is running low by now, the address is returned without the idle time.
             self._cache.outdate(source)

@@ -52,6 +52,11 @@ def with_addresses(parameters: Parameters, assigned: AssignedAddresses | None) -
     return _silenced(merged) if assigned.shared else merged
 
 
+def once_used(assigned: AssignedAddresses) -> AssignedAddresses:
+    """Return the answer without what holds only until a link has had its addresses."""
+    return replace(assigned, drawn=(), is_mac_unproven=False)
+
+
 def without_own_hops(parameters: Parameters) -> Parameters:
     """Drop the routes whose gateway is one of the link's addresses.
 

@@ -92,16 +92,23 @@ class AddressHooks:
         """
         self._released.clear()
 
-    async def assign(self, allocation: Allocation, in_use: Iterable[str] = (), **more: Any) -> AssignedAddresses | None:
+    async def assign(
+        self, allocation: Allocation, in_use: Iterable[str] = (), former: AssignedAddresses | None = None, **more: Any
+    ) -> AssignedAddresses | None:
         """Assign addresses to an allocation whose row is on disk, or return None if it asks for none.
 
-        ``in_use`` and ``more`` are fields of the hook's request, ``AssignAddresses``. Raises ``DragomanError``.
+        ``former`` are the addresses that it has already. It keeps them after an error, and if its provider does not
+        assign again. ``in_use`` and ``more`` are fields of ``AssignAddresses``. Raises ``DragomanError``.
         """
         if not allocation.parameters.address_from:
             return None
 
-        lease = AddressLease.of(allocation)
+        lease = AddressLease.of(allocation, former)
         calls = self._provider(lease.provider)
+        descriptor = calls.plugin.descriptor
+        assert isinstance(descriptor, AddressProvider)
+        if former and not (descriptor.replaces_taken if more.get("taken") else descriptor.follows_source):
+            return former
         if not calls.plugin.enabled:
             raise PluginMissing(f"address provider {lease.provider} is disabled: {calls.plugin.status.reason}")
         if not self.complete:
@@ -115,13 +122,11 @@ class AddressHooks:
             if other.provider != lease.provider and other.assigned:
                 taken += other.assigned.addresses
 
-        is_replacement = bool(more.get("taken"))
-        known = self._leases[lease.id] if is_replacement else lease
-        request = AssignAddresses(lease=known, allocation=allocation, in_use=tuple(taken), **more)
+        request = AssignAddresses(lease=lease, allocation=allocation, in_use=tuple(taken), **more)
         try:
             assigned: AssignedAddresses = await calls.call("assign_addresses", request, about=about(allocation))
         except PluginTimeout:
-            if is_replacement:  # No release follows, and the call may yet give the lease other addresses.
+            if former:  # No release follows, and the call may yet give the lease other addresses.
                 self._recovered.pop(lease.provider, None)
             raise
         self._leases[lease.id] = replace(lease, assigned=assigned)

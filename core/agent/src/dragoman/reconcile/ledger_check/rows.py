@@ -20,6 +20,7 @@ from loguru import logger
 from dragoman.model.allocations.plan import key_of
 from dragoman.model.allocations.rebuild import rebuild_claim
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
+from dragoman.model.claims.addresses import once_used
 from dragoman.model.claims.claim import Claim
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.reconcile import rebuild
@@ -27,7 +28,7 @@ from dragoman.reconcile.decide import Goal
 from dragoman.reconcile.engine import Engine
 from dragoman.reconcile.ledger_check.pods import hosts, namespace_of
 from dragoman.reconcile.worker import Request
-from dragoman_hookspecs import DeviceError, Link
+from dragoman_hookspecs import AssignedAddresses, DeviceError, Link
 
 
 def has_other_consumers(claim: Claim, rows: Sequence[AllocationRow]) -> bool:
@@ -101,7 +102,7 @@ class RowCorrector:
             if row is None:
                 if sandboxes or has_new_pods:
                     return True
-            elif has_new_pods and row.addresses != reported_row.addresses:
+            elif has_new_pods and _comparable(row) != _comparable(reported_row):
                 return True
 
         return any([await self._has_unrecorded_link(sandbox, row) for sandbox in sandboxes for row in rows])
@@ -158,3 +159,8 @@ class RowCorrector:
             if in_pod and recorded_but_absent:
                 self._ledger.put_allocations([replace(row, addresses=replace(row.addresses, addresses=in_pod))])
                 self._engine.workers.request([row.claim.uid])
+
+
+def _comparable(row: AllocationRow) -> AssignedAddresses | None:
+    """Return a row's addresses without the marks that a claim's status may lag in, or that 0.1.9 leaves out of it."""
+    return once_used(row.addresses) if row.addresses else None
