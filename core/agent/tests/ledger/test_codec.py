@@ -124,6 +124,7 @@ allocation_rows = full(
     allocated_network=st.none() | full(AllocatedNetwork, name=words),
     safeguards=st.none() | st.builds(Safeguards, probe=st.booleans(), no_advertised_default=st.booleans()),
     joined_requests=st.lists(st.text(max_size=8), max_size=2).map(tuple),
+    conflicts=st.dictionaries(words, words, max_size=2),
     single_spec=st.booleans(),
     allocation_digest=words,
     new_share_id=words,
