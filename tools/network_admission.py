@@ -20,10 +20,11 @@ from cel_mistakes import NONE, Place, fields, joined, mistakes, unknown_keys, wh
 
 from dragoman.model.claims import link_plugins
 from dragoman.model.claims.policy import Policy
+from dragoman.standard.managers import NOT_MISSPELLINGS
 from dragoman_hookspecs import DeviceManager, JsonObject, LinkPlugin, Parameters, rules
 from dragoman_kit import namespace_access, schema
 from dragoman_kit.pools.spec import PoolSpec
-from dragoman_network.spec import ENTRY_LISTS, MAX_ITEMS, SHORT_FORMS, NetworkSpec
+from dragoman_network.spec import ENTRY_LISTS, MAX_ITEMS, SHORT_FORMS, TYPES, NetworkSpec
 
 _SPEC: Final = Place(value="s", path="spec", parameter="")
 _SHOWN_MISTAKES: Final = 5
@@ -45,6 +46,22 @@ def _is_bad_name(key: str) -> str:
     return f"{_has(key)} && !({condition})"
 
 
+def _is_near_miss(name: str) -> str:
+    """Return whether ``type`` misspells this standard one, as the agent's ``near_miss`` finds. The chart defines
+    ``variables.pluginNames``: those of its plugins, without hyphens, each between spaces.
+    """
+    edits = set()
+    for index in range(len(name) + 1):
+        start, rest = name[:index], name[index:]
+        edits |= {f"{start}.?{rest[1:]}", f"{start}.{rest}", start + rest[:2][::-1] + rest[2:]}
+    letters = 'string(s.type).lowerAscii().replace("-", "").replace("_", "")'
+    return (
+        f'{letters}.matches("^({"|".join(sorted(edits))})$") && !{_has("entryList")} && '
+        f"!(s.type in {json.dumps([*ENTRY_LISTS, *sorted(NOT_MISSPELLINGS)])}) && "
+        f'!variables.pluginNames.contains(" " + {letters} + " ")'
+    )
+
+
 _IN_RANGES: Final = (
     '(g.matches("(?i)^fe[89ab]") || !isIP(g) || s.?ranges.orValue([]).exists(r, '
     '[r.find("[^ -]+$")].all(c, !isCIDR(c) || cidr(c).containsIP(g))))'
@@ -55,7 +72,11 @@ _GROUPS_HAVE_RANGES: Final = (
 )
 _INTERFACE: Final = f"must be an interface name of at most {rules.INTERFACE_NAME_BYTES} characters"
 _RULES: Final = (
-    ("type", f"!({_STANDARD}) && !{_has('entryList')}", f"must be one of {', '.join(ENTRY_LISTS)}, or set entryList"),
+    ("type", 's.type == ""', f"must be {TYPES}"),
+    *(
+        ("type", _is_near_miss(name), f"is not known; did you mean {name}? If another manager is meant, set entryList")
+        for name in ENTRY_LISTS
+    ),
     ("entryList", f"{_STANDARD} && {_has('entryList')}", "is only for other managers; remove it"),
     (
         "parent",

@@ -33,9 +33,10 @@ NO_WARNINGS = {
     "NoHandover PluginFailing PluginLost SettingsRefused StateDirChanged",
     "events of the type Normal": "AddressesProbed DeviceRecovered NetworkAttached NetworkReady ProblemResolved",
     "only in the facts of another problem": "LinkDeleted LinkDown NoCarrier NoParent NoPool NotYetStable "
+    "NoEntryAttribute "
     "HostUsesLink KernelUnsupported LinkUnusable PfNotProvisioned RdmaPortInactive TooFewQueues VfLost VfUnavailable",
     "a Network's condition, shown as NetworkNotReady": "AddressesRefused FeatureGateOff MtuTooLarge NameTaken "
-    "NotOffered",
+    "ManagerMissing NotOffered",
     "steps of the chain": "NotConfigured NotFound NotInstalled NotLoaded NotPublished SettingsRejected",
     "only in conditions": "Applied AttachFailed FewUnclaimed Healthy LinkLost Low NodeProblems NotAttached Ready "
     "Stalled",

@@ -94,7 +94,7 @@ SLOW = [pytest.mark.soak, pytest.mark.extended]
 @pytest.mark.kernel
 @pytest.mark.parametrize(
     "kind",
-    ["device-node", "writer", "controller", *(pytest.param(kind, marks=SLOW) for kind in ("link", "link-plugin"))],
+    ["link", "device-node", "writer", "controller", pytest.param("link-plugin", marks=SLOW)],
 )
 def test_the_sandbox_commands_of_its_readme_run_a_pod(kind, tmp_path):
     project = generate(NAMES[kind], kind, tmp_path / "project")
@@ -123,7 +123,10 @@ def test_the_chart_entry_has_the_name_the_image_and_the_settings_key(kind, tmp_p
 
     values = yaml.safe_load(files["values.yaml"])
     assert values["plugins"]["serial-port"]["image"] == image
-    assert [list(sections) for sections in values["settings"].values()] == [["serialPort"]]
+    if kind == "link":  # Its Network brings the settings.
+        assert "type: serialPort" in files["pod.yaml"]
+    else:
+        assert [list(sections) for sections in values["settings"].values()] == [["serialPort"]]
     assert 'settings_key="serialPort"' in files["src/dragoman_serial_port/__init__.py"]
     assert 'serial-port = "dragoman_serial_port:plugin"' in files["pyproject.toml"]
 

@@ -29,6 +29,10 @@ def with_ports(subclass: str) -> dict[str, Any]:
     return names_of("writing-a-manager.md", "class Ports(", f"class {subclass}(")
 
 
+def port_settings(names: dict[str, Any], *entries: str) -> Any:
+    return names["PortSettings"](entries=tuple(names["PortEntry"](name=each, parent_if_name="br0") for each in entries))
+
+
 @pytest.mark.kernel
 @pytest.mark.parametrize(
     ("fault", "words"),
@@ -53,11 +57,11 @@ def test_the_health_watch_of_the_page_reports_every_port_of_a_broken_bridge(faul
         netlink.add_link("br0", "bridge")
         bridge = netlink.link("br0").index
         netlink.set_link(bridge, up=True)
-        manager = names["WatchedPorts"](context(tmp_path), names["PortSettings"](bridge="br0", ports=2))
+        manager = names["WatchedPorts"](context(tmp_path), port_settings(names, "red", "blue"))
         manager.watch_health(WatchHealth(report=report, stopped=stopped))
 
     before, after = ({each.device: each.health for each in batch} for batch in reports)
-    assert before == {"br0-port0": Health.HEALTHY, "br0-port1": Health.HEALTHY}
+    assert before == {"red-bridge-port": Health.HEALTHY, "blue-bridge-port": Health.HEALTHY}
     assert after == dict.fromkeys(before, Health.UNHEALTHY)
     assert all(words in each.message for each in reports[1])
 
@@ -68,12 +72,12 @@ def test_the_recovery_of_the_page_records_the_index_of_the_new_link(tmp_path):
 
     with netns.private_host(), Netlink() as netlink:
         netlink.add_link("br0", "bridge")
-        bench = Bench(names["IndexedPorts"](context(tmp_path), names["PortSettings"](bridge="br0")), 60)
+        bench = Bench(names["IndexedPorts"](context(tmp_path), port_settings(names, "red")), 60)
         record = bench.prepare(allocate(bench.scan().devices[0], Parameters(own=names["PortParameters"]())))
         netlink.delete_link(record.prepared.state["index"])
         (result,) = bench.recover(record)
 
-        assert result.prepared.state["index"] == netlink.link("br0-port0").index
+        assert result.prepared.state["index"] == netlink.link(record.plan["name"]).index
 
 
 @pytest.mark.kernel
@@ -83,7 +87,7 @@ def test_the_metadata_of_the_page_has_the_queue_length_of_the_claim(tmp_path):
 
     with netns.private_host(), Netlink() as netlink:
         netlink.add_link("br0", "bridge")
-        bench = Bench(names["DescribedPorts"](context(tmp_path), names["PortSettings"](bridge="br0")), 60)
+        bench = Bench(names["DescribedPorts"](context(tmp_path), port_settings(names, "red")), 60)
         record = bench.prepare(allocate(bench.scan().devices[0], parameters))
 
         assert bench.describe("device_metadata", record).attributes["queueLength"] == 50

@@ -1087,42 +1087,71 @@ variables:
     : "")].join("") : "spec.parameters.linkPlugins.rdma: must be an object, not %s\n".format([x0])))[0] : "")].join("")
     : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
 - name: added42
-  expression: '[variables.specs.map(s, [(!(s.type in ["macvlan", "ipvlan", "vlan", "bridge", "sriov", "netdev"])
-    && !("entryList" in s && !(s["entryList"] in [dyn(null), dyn(""), dyn([]), dyn({})])) ? "spec.type: must be
-    one of macvlan, ipvlan, vlan, bridge, sriov, netdev, or set entryList\n" : ""), (s.type in ["macvlan", "ipvlan",
-    "vlan", "bridge", "sriov", "netdev"] && ("entryList" in s && !(s["entryList"] in [dyn(null), dyn(""), dyn([]),
-    dyn({})])) ? "spec.entryList: is only for other managers; remove it\n" : ""), (s.type in ["macvlan", "ipvlan",
-    "vlan", "bridge", "sriov", "netdev"] && !("parent" in s && !(s["parent"] in [dyn(null), dyn(""), dyn([]), dyn({})]))
-    && !("selectors" in s && !(s["selectors"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && !("groups" in s &&
-    !(s["groups"] in [dyn(null), dyn(""), dyn([]), dyn({})])) ? "spec.parent: is required: the name of a link on
-    the nodes\n" : ""), (("parent" in s && !(s["parent"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && !((type(s["parent"])
-    == string) && s["parent"].matches("^[!-~]{1,15}$") && !s["parent"].matches("[/:%]|^(lo|all|default|[.][.]?)$"))
-    ? "spec.parent: must be an interface name of at most 15 characters\n" : ""), (("parent" in s && !(s["parent"]
-    in [dyn(null), dyn(""), dyn([]), dyn({})])) && s.parent.matches("[*?[]") ? "spec.parent: takes no wildcards;
-    use selectors\n" : ""), (("parent" in s && !(s["parent"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && ("selectors"
-    in s && !(s["selectors"] in [dyn(null), dyn(""), dyn([]), dyn({})])) ? "spec.selectors: cannot be combined with
-    parent; remove one of them\n" : ""), (s.type == "bridge" && ("selectors" in s && !(s["selectors"] in [dyn(null),
-    dyn(""), dyn([]), dyn({})])) ? "spec.selectors: cannot choose a bridge; write its name as parent\n" : ""), (s.type
-    == "netdev" && ("vlan" in s && !(s["vlan"] in [dyn(null), dyn(""), dyn([]), dyn({})])) ? "spec.vlan: cannot
-    be set on a whole NIC; use type: vlan\n" : ""), (s.type == "vlan" && !("vlan" in s) ? "spec.vlan: is required
-    with type vlan\n" : ""), (("vlan" in s && !(s["vlan"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && string(s.vlan)
-    == "0" ? "spec.vlan: cannot be 0; for the untagged network, remove the key\n" : ""), (s.type != "sriov" && ("vfCount"
-    in s && !(s["vfCount"] in [dyn(null), dyn(""), dyn([]), dyn({})])) ? "spec.vfCount: needs type: sriov\n" : ""),
-    (("groups" in s && !(s["groups"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && !("groupBy" in s && !(s["groupBy"]
-    in [dyn(null), dyn(""), dyn([]), dyn({})])) ? "spec.groupBy: is required with groups: the key of a node label\n"
-    : ""), (("groupBy" in s && !(s["groupBy"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && !("groups" in s &&
-    !(s["groups"] in [dyn(null), dyn(""), dyn([]), dyn({})])) ? "spec.groupBy: needs groups\n" : ""), ((("stable"
-    in s && !(s["stable"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && string(s["stable"]).matches("(?i)^(true|yes|on|1)$"))
-    && (("groups" in s && !(s["groups"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && s.groups.exists(r, "ranges"
-    in r && !(r["ranges"] in [dyn(null), dyn([])]))) ? "spec.stable: cannot be combined with ranges in groups\n"
-    : ""), (("fixed" in s && !(s["fixed"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && (("groups" in s && !(s["groups"]
+  expression: '[variables.specs.map(s, [(s.type == "" ? "spec.type: must be one of macvlan, ipvlan, vlan, bridge,
+    sriov, netdev, or the key of a plugin''s manager\n" : ""), (string(s.type).lowerAscii().replace("-", "").replace("_",
+    "").matches("^(.?acvlan|.macvlan|amcvlan|m.?cvlan|m.acvlan|ma.?vlan|ma.cvlan|mac.?lan|mac.vlan|maclvan|macv.?an|macv.lan|macvaln|macvl.?n|macvl.an|macvla.?|macvla.n|macvlan|macvlan.|macvlan.?|macvlna|mavclan|mcavlan)$")
+    && !("entryList" in s && !(s["entryList"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && !(s.type in ["macvlan",
+    "ipvlan", "vlan", "bridge", "sriov", "netdev", "bridged", "vxlan", "wlan"]) && !variables.pluginNames.contains("
+    " + string(s.type).lowerAscii().replace("-", "").replace("_", "") + " ") ? "spec.type: is not known; did you
+    mean macvlan? If another manager is meant, set entryList\n" : ""), (string(s.type).lowerAscii().replace("-",
+    "").replace("_", "").matches("^(.?pvlan|.ipvlan|i.?vlan|i.pvlan|ip.?lan|ip.vlan|iplvan|ipv.?an|ipv.lan|ipvaln|ipvl.?n|ipvl.an|ipvla.?|ipvla.n|ipvlan|ipvlan.|ipvlan.?|ipvlna|ivplan|pivlan)$")
+    && !("entryList" in s && !(s["entryList"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && !(s.type in ["macvlan",
+    "ipvlan", "vlan", "bridge", "sriov", "netdev", "bridged", "vxlan", "wlan"]) && !variables.pluginNames.contains("
+    " + string(s.type).lowerAscii().replace("-", "").replace("_", "") + " ") ? "spec.type: is not known; did you
+    mean ipvlan? If another manager is meant, set entryList\n" : ""), (string(s.type).lowerAscii().replace("-",
+    "").replace("_", "").matches("^(.?lan|.vlan|lvan|v.?an|v.lan|valn|vl.?n|vl.an|vla.?|vla.n|vlan|vlan.|vlan.?|vlna)$")
+    && !("entryList" in s && !(s["entryList"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && !(s.type in ["macvlan",
+    "ipvlan", "vlan", "bridge", "sriov", "netdev", "bridged", "vxlan", "wlan"]) && !variables.pluginNames.contains("
+    " + string(s.type).lowerAscii().replace("-", "").replace("_", "") + " ") ? "spec.type: is not known; did you
+    mean vlan? If another manager is meant, set entryList\n" : ""), (string(s.type).lowerAscii().replace("-", "").replace("_",
+    "").matches("^(.?ridge|.bridge|b.?idge|b.ridge|birdge|br.?dge|br.idge|brdige|bri.?ge|bri.dge|brid.?e|brid.ge|brideg|bridg.?|bridg.e|bridge|bridge.|bridge.?|brigde|rbidge)$")
+    && !("entryList" in s && !(s["entryList"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && !(s.type in ["macvlan",
+    "ipvlan", "vlan", "bridge", "sriov", "netdev", "bridged", "vxlan", "wlan"]) && !variables.pluginNames.contains("
+    " + string(s.type).lowerAscii().replace("-", "").replace("_", "") + " ") ? "spec.type: is not known; did you
+    mean bridge? If another manager is meant, set entryList\n" : ""), (string(s.type).lowerAscii().replace("-",
+    "").replace("_", "").matches("^(.?riov|.sriov|rsiov|s.?iov|s.riov|sirov|sr.?ov|sr.iov|sri.?v|sri.ov|srio.?|srio.v|sriov|sriov.|sriov.?|srivo|sroiv)$")
+    && !("entryList" in s && !(s["entryList"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && !(s.type in ["macvlan",
+    "ipvlan", "vlan", "bridge", "sriov", "netdev", "bridged", "vxlan", "wlan"]) && !variables.pluginNames.contains("
+    " + string(s.type).lowerAscii().replace("-", "").replace("_", "") + " ") ? "spec.type: is not known; did you
+    mean sriov? If another manager is meant, set entryList\n" : ""), (string(s.type).lowerAscii().replace("-", "").replace("_",
+    "").matches("^(.?etdev|.netdev|entdev|n.?tdev|n.etdev|ne.?dev|ne.tdev|nedtev|net.?ev|net.dev|netd.?v|netd.ev|netde.?|netde.v|netdev|netdev.|netdev.?|netdve|netedv|ntedev)$")
+    && !("entryList" in s && !(s["entryList"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && !(s.type in ["macvlan",
+    "ipvlan", "vlan", "bridge", "sriov", "netdev", "bridged", "vxlan", "wlan"]) && !variables.pluginNames.contains("
+    " + string(s.type).lowerAscii().replace("-", "").replace("_", "") + " ") ? "spec.type: is not known; did you
+    mean netdev? If another manager is meant, set entryList\n" : ""), (s.type in ["macvlan", "ipvlan", "vlan", "bridge",
+    "sriov", "netdev"] && ("entryList" in s && !(s["entryList"] in [dyn(null), dyn(""), dyn([]), dyn({})])) ? "spec.entryList:
+    is only for other managers; remove it\n" : ""), (s.type in ["macvlan", "ipvlan", "vlan", "bridge", "sriov",
+    "netdev"] && !("parent" in s && !(s["parent"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && !("selectors" in
+    s && !(s["selectors"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && !("groups" in s && !(s["groups"] in [dyn(null),
+    dyn(""), dyn([]), dyn({})])) ? "spec.parent: is required: the name of a link on the nodes\n" : ""), (("parent"
+    in s && !(s["parent"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && !((type(s["parent"]) == string) && s["parent"].matches("^[!-~]{1,15}$")
+    && !s["parent"].matches("[/:%]|^(lo|all|default|[.][.]?)$")) ? "spec.parent: must be an interface name of at
+    most 15 characters\n" : ""), (("parent" in s && !(s["parent"] in [dyn(null), dyn(""), dyn([]), dyn({})])) &&
+    s.parent.matches("[*?[]") ? "spec.parent: takes no wildcards; use selectors\n" : ""), (("parent" in s && !(s["parent"]
+    in [dyn(null), dyn(""), dyn([]), dyn({})])) && ("selectors" in s && !(s["selectors"] in [dyn(null), dyn(""),
+    dyn([]), dyn({})])) ? "spec.selectors: cannot be combined with parent; remove one of them\n" : ""), (s.type
+    == "bridge" && ("selectors" in s && !(s["selectors"] in [dyn(null), dyn(""), dyn([]), dyn({})])) ? "spec.selectors:
+    cannot choose a bridge; write its name as parent\n" : ""), (s.type == "netdev" && ("vlan" in s && !(s["vlan"]
+    in [dyn(null), dyn(""), dyn([]), dyn({})])) ? "spec.vlan: cannot be set on a whole NIC; use type: vlan\n" :
+    ""), (s.type == "vlan" && !("vlan" in s) ? "spec.vlan: is required with type vlan\n" : ""), (("vlan" in s &&
+    !(s["vlan"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && string(s.vlan) == "0" ? "spec.vlan: cannot be 0;
+    for the untagged network, remove the key\n" : ""), (s.type != "sriov" && ("vfCount" in s && !(s["vfCount"] in
+    [dyn(null), dyn(""), dyn([]), dyn({})])) ? "spec.vfCount: needs type: sriov\n" : ""), (("groups" in s && !(s["groups"]
+    in [dyn(null), dyn(""), dyn([]), dyn({})])) && !("groupBy" in s && !(s["groupBy"] in [dyn(null), dyn(""), dyn([]),
+    dyn({})])) ? "spec.groupBy: is required with groups: the key of a node label\n" : ""), (("groupBy" in s && !(s["groupBy"]
+    in [dyn(null), dyn(""), dyn([]), dyn({})])) && !("groups" in s && !(s["groups"] in [dyn(null), dyn(""), dyn([]),
+    dyn({})])) ? "spec.groupBy: needs groups\n" : ""), ((("stable" in s && !(s["stable"] in [dyn(null), dyn(""),
+    dyn([]), dyn({})])) && string(s["stable"]).matches("(?i)^(true|yes|on|1)$")) && (("groups" in s && !(s["groups"]
     in [dyn(null), dyn(""), dyn([]), dyn({})])) && s.groups.exists(r, "ranges" in r && !(r["ranges"] in [dyn(null),
-    dyn([])]))) ? "spec.fixed: cannot be combined with ranges in groups\n" : ""), (("podIfName" in s && !(s["podIfName"]
-    in [dyn(null), dyn(""), dyn([]), dyn({})])) && s.podIfName == "eth0" ? "spec.podIfName: every pod has eth0 already;
-    choose another name\n" : ""), (!("podIfName" in s && !(s["podIfName"] in [dyn(null), dyn(""), dyn([]), dyn({})]))
-    && (size(variables.name) > 15 || variables.name in ["eth0", "lo", "all", "default"]) ? "spec.podIfName: is required,
-    because the Network''s name is reserved or has more than 15 characters\n" : ""), ("ranges" in s && s.ranges
-    == [] && !(("dhcp" in s && !(s["dhcp"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && string(s["dhcp"]).matches("(?i)^(true|yes|on|1)$"))
+    dyn([])]))) ? "spec.stable: cannot be combined with ranges in groups\n" : ""), (("fixed" in s && !(s["fixed"]
+    in [dyn(null), dyn(""), dyn([]), dyn({})])) && (("groups" in s && !(s["groups"] in [dyn(null), dyn(""), dyn([]),
+    dyn({})])) && s.groups.exists(r, "ranges" in r && !(r["ranges"] in [dyn(null), dyn([])]))) ? "spec.fixed: cannot
+    be combined with ranges in groups\n" : ""), (("podIfName" in s && !(s["podIfName"] in [dyn(null), dyn(""), dyn([]),
+    dyn({})])) && s.podIfName == "eth0" ? "spec.podIfName: every pod has eth0 already; choose another name\n" :
+    ""), (!("podIfName" in s && !(s["podIfName"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && (size(variables.name)
+    > 15 || variables.name in ["eth0", "lo", "all", "default"]) ? "spec.podIfName: is required, because the Network''s
+    name is reserved or has more than 15 characters\n" : ""), ("ranges" in s && s.ranges == [] && !(("dhcp" in s
+    && !(s["dhcp"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && string(s["dhcp"]).matches("(?i)^(true|yes|on|1)$"))
     && !("parameters" in s && !(s["parameters"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && !("allowed" in s
     && !(s["allowed"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && !("groups" in s && !(s["groups"] in [dyn(null),
     dyn(""), dyn([]), dyn({})])) ? "spec.ranges: is empty, so pods would get no address; list a subnet, or remove

@@ -1,5 +1,8 @@
 {{- if and .Values.admission.enabled (include "dragoman.networkEnabled" .) -}}
 {{- $checks := .Files.Get "files/network-checks.yaml" | fromYaml -}}
+{{- /* A plugin's name is no misspelling of a standard type, however similar it is. */ -}}
+{{- $names := include "dragoman.imagePlugins" . | fromJsonArray | join " " | replace "-" "" | printf " %s " | toJson -}}
+{{- $_ := set $checks "variables" (prepend $checks.variables (dict "name" "pluginNames" "expression" $names)) -}}
 # Refuses the mistakes that an apply adds to a Network. One that the stored Network has already blocks no edit.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

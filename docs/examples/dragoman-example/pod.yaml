@@ -1,22 +1,13 @@
-apiVersion: resource.k8s.io/v1
-kind: DeviceClass
+apiVersion: dragoman.dev/v1alpha1
+kind: Network
 metadata: {name: bridge-port}
 spec:
-  selectors:
-    - cel:
-        expression: device.driver == "net.dragoman.dev" && device.attributes["net.dragoman.dev"].deviceManager == "bridge-port"
----
-apiVersion: resource.k8s.io/v1
-kind: ResourceClaimTemplate
-metadata: {name: bridge-port}
-spec:
-  spec:
-    devices:
-      requests: [{name: device, exactly: {deviceClassName: bridge-port}}]
-      config:
-        - opaque:
-            driver: net.dragoman.dev
-            parameters: {podIfName: net1, queueLength: 50}
+  type: bridgePort
+  parent: br0
+  entry: {group: 7}
+  parameters: {queueLength: 50}
+  podIfName: net1
+  ranges: [198.51.100.0/24]
 ---
 apiVersion: v1
 kind: Pod
@@ -24,6 +15,8 @@ metadata: {name: bridge-port}
 spec:
   terminationGracePeriodSeconds: 1
   containers:
-    - {name: app, image: "busybox:1.37", command: [sleep, infinity], resources: {claims: [{name: device}]}}
-  resourceClaims:
-    - {name: device, resourceClaimTemplateName: bridge-port}
+    - name: app
+      image: "busybox:1.37"
+      command: [sleep, infinity]
+      resources:
+        limits: {deviceclass.resource.kubernetes.io/bridge-port: 1}

@@ -1,4 +1,4 @@
+# A Network brings its own entry. List one here only for a DeviceClass that you write yourself.
 deviceManagerConfigs:
   bridgePort:
-    bridge: br0
-    ports: 8
+    entries: []

@@ -3,7 +3,3 @@ plugins:
   example:
     image: dragoman-example:0.1.0
     parameters: [queueLength]
-settings:
-  deviceManagerConfigs:
-    bridgePort:
-      bridge: br0

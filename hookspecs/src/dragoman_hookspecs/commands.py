@@ -4,9 +4,9 @@ A ``Commands`` plugin extends the ``dragoman`` program, and needs one of these h
 registers functions, which the program calls later.
 """
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import AbstractContextManager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
@@ -200,6 +200,8 @@ class RegisterChecks:
     """``add_generator(generator)`` makes the command check each source through the objects that it yields, and report
     their errors in the source. ``--cluster`` reads the sources too. ``dragoman config diff`` can ``--delete`` one, and
     shows the generated objects to each controller's ``preview``."""
+    managers: Mapping[str, DeviceManager] = field(default_factory=dict)
+    """The descriptors of the device managers that the command could import, by settings key."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -4,13 +4,13 @@ A ``Controller`` is a loop for the whole cluster, which ``dragoman controller`` 
 """
 
 import threading
-from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
 
 from dragoman_hookspecs._cluster import Cluster
 from dragoman_hookspecs._markers import hook_of
 from dragoman_hookspecs.allocations import JsonObject
-from dragoman_hookspecs.descriptors import Controller
+from dragoman_hookspecs.descriptors import Controller, DeviceManager
 from dragoman_hookspecs.errors import Fault
 
 
@@ -47,3 +47,5 @@ class RunController:
     check_class: Callable[[str, JsonObject], Sequence[Fault]] = lambda _key, _parameters: ()
     """``check_class(key, parameters)`` returns the errors in the parameters of a DeviceClass for the devices of the
     manager with this settings key. It returns none if that manager is not installed."""
+    managers: Mapping[str, DeviceManager] = field(default_factory=dict)
+    """The descriptors of the device managers that this process could import, by settings key."""

@@ -155,6 +155,9 @@ class DeviceManager(Descriptor):
     health_from_scans: bool = False
     """For a manager with the hook ``watch_health``: whether its scans and the links in ``depends_on`` still decide the
     devices' health. The hook then reports only the claimed devices that scans do not list, such as a NIC in a pod."""
+    entry_list: str = ""
+    """The key of the list in ``settings`` to which each Network adds an entry, so that a Network's ``type`` can be the
+    ``settings_key``. Its items need the field ``name``, which their devices publish as the attribute ``entry``."""
 
     attributes: frozenset[str] | None = None
     """The names of all attributes that its devices can have, without a domain. None means unknown."""

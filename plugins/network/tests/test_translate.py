@@ -191,7 +191,7 @@ def test_another_manager_gets_its_entry_and_parameters_as_written():
 @pytest.mark.parametrize(
     ("edit", "path", "hint"),
     [
-        ({"type": "macvaln"}, "type", "did you mean macvlan?"),
+        ({"type": ""}, "type", "must be one of macvlan"),
         ({"parent": ""}, "parent", "is required"),
         ({"selectors": [{"defaultRoute": True}]}, "selectors", "parent"),
         ({"namespace": ["a"]}, "namespace", "namespaces"),

@@ -49,6 +49,8 @@ GOOD = [
     {"allowed": {"mac": {}, "mtu": {"max": "1500"}}, "addressPool": {"network": "blue"}, "entry": {"mode": "Bridge"}},
     VFS | {"vfCount": "8", "entry": {"indexes": ["0-3", 5]}, "parameters": {"trust": "off", "maxTxRate": "1G"}},
     {"type": "tap", "entryList": "ports", "entry": {"mtu": "any"}, "parameters": {"owner": 107}},
+    {"type": "vxlan", "entry": {"vni": 7}},
+    {"type": "macvtap"},
 ]
 BAD = {
     "spec.namespace: is not a known key; did you mean namespace": {"namespace": ["red"]},
@@ -85,7 +87,10 @@ BAD = {
     "spec.namespaces: is empty": {"namespaces": []},
     "spec.namespaces: has no value": {"namespaces": None},
     "spec.namespaces: must be the name of a namespace, not Red": {"namespaces": ["Red"]},
-    "spec.type: must be one of": {"type": "Macvlan"},
+    "spec.type: must be one of": {"type": ""},
+    "spec.type: is not known; did you mean macvlan?": {"type": "Macvlan"},
+    "did you mean bridge?": {"type": "brigde"},
+    "did you mean sriov?": {"type": "sr-iov"},
     "spec.parent: is required": {"parent": ""},
     "spec.parent: takes no wildcards": {"parent": "eth*"},
     "spec.selectors: cannot be combined with parent": {"selectors": [{"defaultRoute": True}]},

@@ -224,3 +224,18 @@ def test_config_check_finds_the_errors_of_fragments_that_meet_on_a_node(tmp_path
     results = check_paths([tmp_path / "all.yaml"], INSTALLED, None)
     assert results.checked == len(objects)
     assert [words in str(each) for each in results.faults] == [True] * bool(words), results.faults
+
+
+@pytest.mark.parametrize(
+    ("manager", "key", "attributes", "is_reported"),
+    [("tunnel", "tunnels", {}, True), ("tunnel", "tunnels", {"entry": "vx"}, False), ("macvlan", "ifaces", {}, False)],
+)
+def test_a_network_learns_that_the_devices_of_its_manager_lack_the_attribute(manager, key, attributes, is_reported):
+    item = {"name": "vx"} | ({"selectors": [{"ifNames": ["eth9"]}]} if manager == "macvlan" else {})
+    own, composition = composed(body("network.vx.0123456789", **{manager: {key: [item]}}))
+    listed = Inventory(devices=(Device(name="first", identity="tag:first", attributes=attributes),))
+
+    causes = Placement(own, composition, INSTALLED).adjust({manager: listed}, [], None)[manager].causes
+
+    expected = [(("vx",), "the devices of manager tunnel lack the attribute entry")] if is_reported else []
+    assert [(cause.entries, cause.evidence) for cause in causes] == expected

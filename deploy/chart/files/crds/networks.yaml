@@ -57,7 +57,7 @@ spec:
               type:
                 type: string
                 description: 'The pod''s link: `macvlan`, `ipvlan`, `vlan` or `bridge`, `sriov` for a VF, or `netdev` for
-                  a whole NIC. With `entryList`, the key of any other manager under `deviceManagerConfigs`.'
+                  a whole NIC. For a plugin''s manager, its key under `deviceManagerConfigs`.'
                 nullable: true
               parent:
                 type: string
@@ -355,8 +355,8 @@ spec:
                 nullable: true
               entryList:
                 type: string
-                description: 'For a `type` that is not standard: the key of the list of entries in its manager''s settings,
-                  such as `ifaces`.'
+                description: 'For a plugin''s manager whose descriptor has no `entry_list`: the key of the list of entries
+                  in its settings.'
                 nullable: true
               addressPool:
                 type: object

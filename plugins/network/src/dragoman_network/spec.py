@@ -1,5 +1,6 @@
 """A Network's ``spec``. The docstrings of the fields are what ``kubectl explain`` shows."""
 
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from ipaddress import ip_address, ip_network
@@ -11,7 +12,6 @@ from dragoman_kit.json_access import list_at
 from dragoman_kit.labels import LabelSelector
 from dragoman_kit.pools import fixed, ipset
 from dragoman_kit.pools.fixed import FixedSpec
-from dragoman_kit.wording import similar_names
 from dragoman_network._fields import _formats, _groups
 
 KIND: Final = "Network"
@@ -24,6 +24,8 @@ ENTRY_LISTS: Final = {
     "netdev": "selectors",
 }
 """The standard types, each with the list in its manager's settings that a Network adds to."""
+TYPES: Final = f"one of {', '.join(ENTRY_LISTS)}, or the key of a plugin's manager"
+_MANAGER_KEY: Final = re.compile(r"[\w-]+", re.ASCII)
 
 _MAX_EXCLUSIONS: Final = 256
 """For each range."""
@@ -88,8 +90,8 @@ class NetworkSpec:
     """A pod network. A container joins `lan` with `limits: {deviceclass.resource.kubernetes.io/lan: 1}`."""
 
     type: str
-    """The pod's link: `macvlan`, `ipvlan`, `vlan` or `bridge`, `sriov` for a VF, or `netdev` for a whole NIC. With
-    `entryList`, the key of any other manager under `deviceManagerConfigs`."""
+    """The pod's link: `macvlan`, `ipvlan`, `vlan` or `bridge`, `sriov` for a VF, or `netdev` for a whole NIC. For
+    a plugin's manager, its key under `deviceManagerConfigs`."""
     parent: str = ""
     """The name of a link on the nodes: the parent, bridge, PF or NIC. Nodes without it do not offer the Network."""
     selectors: tuple[Mapping[str, Any], ...] = field(default=(), metadata=schema.NOT_EMPTY)
@@ -136,7 +138,7 @@ class NetworkSpec:
     entry: Mapping[str, Any] = field(default_factory=dict)
     """Further settings of the manager's entry, such as `{mode: l3}` for ipvlan or `{create: true}` for a bridge."""
     entry_list: str = ""
-    """For a `type` that is not standard: the key of the list of entries in its manager's settings, such as `ifaces`."""
+    """For a plugin's manager whose descriptor has no `entry_list`: the key of the list of entries in its settings."""
     address_pool: Mapping[str, Any] = field(default_factory=dict)
     """Further fields of the AddressPool, such as `{network: blue}` for a range that another wire uses too."""
 
@@ -212,12 +214,9 @@ class NetworkSpec:
             yield "selectors", "cannot be combined with parent; remove one of them"
         if self.vf_count is not None and self.type != "sriov":
             yield "vfCount", "needs type: sriov"
-        if self.type not in ENTRY_LISTS:
-            if not self.entry_list:
-                near = similar_names(self.type, ENTRY_LISTS)
-                hint = f"did you mean {near[0]}?" if near else "for another manager, also set entryList"
-                yield "type", f"must be one of {', '.join(ENTRY_LISTS)}, not {self.type!r}; {hint}"
-        else:
+        if not (self.entry_list or _MANAGER_KEY.fullmatch(self.type)):
+            yield "type", f"must be {TYPES}, not {self.type!r}"
+        if self.type in ENTRY_LISTS:
             yield from self._standard_type_errors()
 
     def _standard_type_errors(self) -> Iterator[tuple[str, str | None]]:

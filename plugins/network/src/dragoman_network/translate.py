@@ -20,7 +20,15 @@ from dragoman_kit.networks import HOST_ADDRESS, NETWORK_ANNOTATION
 from dragoman_kit.pools.overlap import Footprint
 from dragoman_kit.pools.spec import PoolSpec, read_spec
 from dragoman_kit.pools.versions import ENTRY_NODES_ANNOTATION
-from dragoman_network._translation import _addresses, _default_routes, _entries, _entry_conflicts, _links, _paths
+from dragoman_network._translation import (
+    _addresses,
+    _default_routes,
+    _entries,
+    _entry_conflicts,
+    _links,
+    _managers,
+    _paths,
+)
 from dragoman_network._translation._rivals import Assignment, with_nodes
 from dragoman_network.spec import MAX_POOL_ROUTES, NetworkSpec
 
@@ -65,10 +73,11 @@ class Translation:
         return [body for body in (self.pool, *(link.fragment for link in self.links), self.device_class) if body]
 
 
-def translate(body: JsonObject, driver: str, *, may_share: bool = True) -> Translation:
+def translate(body: JsonObject, driver: str, *, may_share: bool = True, entry_list: str = "") -> Translation:
     """Translate a Network. Raises ``InvalidConfig``, whose paths are those in the Network.
 
-    Without ``may_share``, a VLAN Network gets a device of its own.
+    Without ``may_share``, a VLAN Network gets a device of its own. ``entry_list`` is the one in the descriptor of a
+    plugin's manager. Only the fragments depend on it.
     """
     name = text_at(body, "metadata", "name")
     if message := rules.dns_label(name):
@@ -77,7 +86,7 @@ def translate(body: JsonObject, driver: str, *, may_share: bool = True) -> Trans
     parameters = _parameters(name, spec)
     if faults := [*_name_faults(name, spec), *_size_faults(parameters, spec)] or _parameter_faults(parameters, spec):
         raise InvalidConfig(faults)
-    links = _links.build(name, spec, may_share=may_share)
+    links = _links.build(name, spec, _managers.entry_list(spec, entry_list), may_share=may_share)
     conflicts = dict.fromkeys(fault for link in links for fault in _entry_conflicts.faults(link.spec))
     if faults := [*conflicts, *_default_routes.faults(spec)]:
         raise InvalidConfig(faults)
@@ -113,9 +122,11 @@ def translate(body: JsonObject, driver: str, *, may_share: bool = True) -> Trans
     )
 
 
-def translate_as_selected(body: JsonObject, driver: str, selected: Collection[str]) -> Translation:
+def translate_as_selected(
+    body: JsonObject, driver: str, selected: Collection[str], entry_list: str = ""
+) -> Translation:
     """Translate a Network whose class selects these entries, and so may have a device of its own."""
-    network = translate(body, driver)
+    network = translate(body, driver, entry_list=entry_list)
     if selected and any(map(_entries.has_shared_vlans, set(network.entries).difference(selected))):
         on_own_device = translate(body, driver, may_share=False)
         if set(on_own_device.entries) == set(selected):

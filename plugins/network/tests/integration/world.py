@@ -34,6 +34,7 @@ class World:
             metrics=partial(setattr, self, "metrics"),
             check_settings=partial(checks.check_settings, installed),
             check_class=partial(checks.check_class, installed),
+            managers=installed.managers,
         )
         context = Context(node_name="", driver_name=DRIVER, state_dir=Path(), cdi_dir=Path(), report_problems=self._set)
         running = asyncio.create_task(asyncio.to_thread(_reconciler.run, request, context, grace_seconds))

@@ -28,6 +28,7 @@ from dragoman_hookspecs import (
     Cluster,
     Commands,
     Context,
+    DeviceManager,
     Explainer,
     Fault,
     JsonObject,
@@ -146,11 +147,13 @@ def commands(
     return by_path, problems
 
 
-def checks(entries: Iterable[EntryPoint] | None = None) -> tuple[list[PluginCheck], list[str]]:
-    """Return the plugins' checks, and a warning for each that is left out."""
+def checks(
+    entries: Iterable[EntryPoint] | None = None, managers: Mapping[str, DeviceManager] | None = None
+) -> tuple[list[PluginCheck], list[str]]:
+    """Return the plugins' checks, and a warning for each that is left out. ``managers`` are by settings key."""
     accepted: list[PluginCheck] = []
     problems: list[str] = []
-    for owner, arguments in _registered("register_checks", _checks_request, entries, problems):
+    for owner, arguments in _registered("register_checks", partial(_checks_request, managers or {}), entries, problems):
         # ``_checks_request`` packs the arguments of each ``add_*`` method into a shape of its own.
         match arguments:
             case {"settings": str(key), "function": receive} if callable(receive):
@@ -231,7 +234,7 @@ def _bundle_request(collect: Callable[[object], None]) -> RegisterBundle:
     return RegisterBundle(add=lambda name, function: collect((name, function)))
 
 
-def _checks_request(collect: Callable[[object], None]) -> RegisterChecks:
+def _checks_request(managers: Mapping[str, DeviceManager], collect: Callable[[object], None]) -> RegisterChecks:
     return RegisterChecks(
         add=lambda api_version, kind, check: collect((api_version, kind, check)),
         add_matching=lambda pattern, check: collect((re.compile(pattern), check)),
@@ -241,6 +244,7 @@ def _checks_request(collect: Callable[[object], None]) -> RegisterChecks:
         add_static_addresses=lambda check: collect({"static addresses": check}),
         add_notes=lambda notes: collect({"notes": notes}),
         add_generator=collect,
+        managers=managers,
     )
 
 

@@ -8,7 +8,7 @@ from dragoman.reload.fragments import composition, fragment
 from dragoman.settings import Settings
 from dragoman.settings.documents import check_document
 from dragoman.settings.installed import Installed
-from dragoman_hookspecs import ConfigWarning, DeviceManager, Fault, InvalidConfig, JsonObject, LinkPlugin
+from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, LinkPlugin
 
 
 def check_settings(installed: Installed, body: JsonObject) -> Sequence[Fault]:
@@ -21,7 +21,7 @@ def check_settings(installed: Installed, body: JsonObject) -> Sequence[Fault]:
 
 def check_class(installed: Installed, settings_key: str, written: JsonObject) -> Sequence[Fault]:
     """Return the errors in a class's parameters for one manager's devices, whatever a claim adds."""
-    managers = {each.settings_key: each for each in installed.descriptors if isinstance(each, DeviceManager)}
+    managers = installed.managers
     if settings_key not in managers:
         return ()
     kinds = {key: parameters.Kind.of_manager(manager) for key, manager in managers.items()}

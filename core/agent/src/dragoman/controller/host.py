@@ -150,6 +150,7 @@ class ControllerHost:
             ready=lambda function: self._readiness.plugins.update({plugin: function}),
             check_settings=functools.partial(checks.check_settings, self._installed),
             check_class=functools.partial(checks.check_class, self._installed),
+            managers=self._installed.managers,
         )
 
     @contextlib.asynccontextmanager

@@ -37,6 +37,11 @@ class Installed:
         """The end of a sentence that begins "no plugin with this key". A broken plugin may have that key."""
         return f"can be loaded here ({some(self.broken, 2)})" if self.broken else "is installed here"
 
+    @property
+    def managers(self) -> dict[str, DeviceManager]:
+        """The device managers, by settings key."""
+        return {each.settings_key: each for each in self.descriptors if isinstance(each, DeviceManager)}
+
     def named(self, names: Iterable[str]) -> list[Descriptor]:
         """Return the descriptors of these entry points or distributions."""
         return [descriptor for name in names for descriptor in self.by_name.get(canonicalize_name(name), ())]

@@ -33,5 +33,5 @@ PARENT_KEYS: Final = {
 REQUESTED_FIRST: Final = VfCount.DEVICE
 """The device that claims for VFs request before the VFs. It counts them, for Multus networks."""
 
-NOT_MISSPELLINGS: Final = frozenset({"bridged"})
-"""Names that are one letter from a standard manager's, but were valid before that manager existed."""
+NOT_MISSPELLINGS: Final = frozenset({"bridged", "vxlan", "wlan"})
+"""Names that are one letter from a standard manager's, but are kinds of link, or were valid before that manager."""

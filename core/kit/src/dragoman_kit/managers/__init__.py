@@ -1,10 +1,12 @@
 """Base classes that implement the hooks of a device manager.
 
-``NetdevManager`` is for any device that is a link. ``StackedManager`` is for links on a parent interface, such as
-macvlan, ipvlan and vlan. ``InPodManager`` is for links that are created inside the pod, such as a bond.
+``NetdevManager`` is for any device that is a link. ``EntryManager`` adds all that a Network needs. ``StackedManager``
+is for links that share the wire of a parent interface, such as macvlan, ipvlan and vlan. ``InPodManager`` is for links
+that are created inside the pod, such as a bond.
 """
 
 from dragoman_kit.managers._companions import Mover
+from dragoman_kit.managers._entries import Entry, EntryManager, EntrySettings, ParentEntry
 from dragoman_kit.managers._in_pod import InPodManager, Port
 from dragoman_kit.managers._netdev import NetdevManager
 from dragoman_kit.managers._parent_state import STACKED_ATTRIBUTES, StackedParameters
@@ -14,11 +16,15 @@ from dragoman_kit.managers._stacked_settings import LINKS, NamedParent, Parent, 
 __all__ = [
     "LINKS",
     "STACKED_ATTRIBUTES",
+    "Entry",
+    "EntryManager",
+    "EntrySettings",
     "InPodManager",
     "Mover",
     "NamedParent",
     "NetdevManager",
     "Parent",
+    "ParentEntry",
     "Port",
     "StackedManager",
     "StackedParameters",

@@ -48,7 +48,7 @@ EXAMPLES = {
         key_pattern="bridgePort",
         guide="extend/writing-a-manager.md",
         probe="exec {name} -- ip link show net1",
-        cluster_needs="A node needs the bridge `br0`. If it has `pools`, add one for `deviceManagers: [{name}]`.",
+        cluster_needs="A node needs the bridge `br0`, which the Network in `pod.yaml` has as its parent.",
         sandbox_setup="    dragoman sandbox host -- ip link add br0 up type bridge\n",
     ),
     "device-node": Example(

@@ -1,23 +1,28 @@
-"""Device manager for ports of a host bridge: each claim gets a veth link whose other end is plugged into the bridge."""
+"""Device manager for ports of a host bridge: each pod gets a veth link whose other end is plugged into the bridge."""
 
 from dataclasses import dataclass
 
-from dragoman_hookspecs import LINK_PARAMETERS, Allocation, Device, DeviceError, DeviceManager, InvalidConfig, Inventory
-from dragoman_kit.host.tags import device_name
-from dragoman_kit.managers import NetdevManager
+from dragoman_hookspecs import LINK_PARAMETERS, Allocation, Device, DeviceManager, InvalidConfig
+from dragoman_kit.managers import EntryManager, EntrySettings, ParentEntry
 from dragoman_kit.netlink import Netlink
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class PortSettings:
-    """``bridge``: name of the bridge on the host. ``ports``: how many ports it has for claims."""
+class PortEntry(ParentEntry):
+    """What one Network asks for. Its parent is the bridge. ``group``: the link group of the ports on the host."""
 
-    bridge: str
-    ports: int = 4
+    group: int = 0
 
     def __post_init__(self) -> None:
-        if self.ports < 0:
-            raise InvalidConfig.at("ports", f"must be 0 or more, not {self.ports}")
+        if not 0 <= self.group < 2**31:
+            raise InvalidConfig.at("group", f"must be from 0 to {2**31 - 1}, not {self.group}")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PortSettings(EntrySettings):
+    """``entries``: one for each Network."""
+
+    entries: tuple[PortEntry, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -27,45 +32,29 @@ class PortParameters:
     queue_length: int = 1000
 
 
-class Ports(NetdevManager[PortSettings]):
-    """The devices are fixed by the settings; a link lives from the prepare of a claim until it is freed."""
+class Ports(EntryManager[PortEntry]):
+    """A link lives from the prepare of a claim until it is freed."""
 
     type = "bridge-port"
 
-    def inventory(self) -> Inventory:
-        """Return all ports, if the bridge exists."""
-        with Netlink() as netlink:
-            ports = range(self.settings.ports if netlink.link(self.settings.bridge) else 0)
-        names = (device_name(self.settings.bridge, f"-port{number}") for number in ports)
-        return Inventory(devices=tuple(map(self.port, names)))
-
-    def port(self, name: str) -> Device:
-        """Describe one port: what selectors of a DeviceClass see, and the filter fields of a pool."""
-        bridge = self.settings.bridge
-        return Device(
-            name=name,
-            identity=f"tag:{self.type}/{name}",
-            attributes={"ifName": name, "bridge": bridge},
-            filter_values={"ifNames": name, "parentIfNames": bridge},
-            depends_on=(bridge,),
-        )
+    def devices(self, entry: PortEntry) -> list[Device]:
+        """Return one device that the Network's pods share, with the settings that ``make_link`` needs."""
+        return [self.device(entry, group=entry.group)]
 
     def make_link(self, netlink: Netlink, name: str, allocation: Allocation) -> None:
         """Add a veth link called ``name``; its other end, which the kernel names, goes into the bridge."""
-        (wanted,) = allocation.device.depends_on
-        bridge = netlink.link(wanted)
-        if bridge is None:
-            raise DeviceError(f"device {allocation.device.name} needs bridge {wanted}: add it")
+        bridge = self.parent(netlink, allocation)
         netlink.add_link(name, "veth", txqlen=allocation.parameters.own.queue_length)
         link = netlink.link(name)
         if link and link.lower:
-            netlink.set_link(link.lower, master=bridge.index, up=True)
+            netlink.set_link(link.lower, master=bridge.index, group=allocation.device.attributes["group"], up=True)
 
 
 plugin = DeviceManager(
     type=Ports.type,
     settings_key="bridgePort",
     settings=PortSettings,
+    entry_list="entries",
     parameters=PortParameters,
     create=Ports,
     applies=LINK_PARAMETERS,

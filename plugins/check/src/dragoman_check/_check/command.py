@@ -53,7 +53,8 @@ def check(
     if not in_cluster and (access["kubeconfig"] or access["context"]):
         raise click.UsageError("--kubeconfig and --context need --cluster")
 
-    checks, problems = command_plugins.checks()
+    installed = descriptors.find()
+    checks, problems = command_plugins.checks(managers=installed.managers)
     dumps = []
     denied: list[ObjectKind] = []
     if in_cluster:
@@ -62,7 +63,7 @@ def check(
             objects, denied = cluster.dump(api, sources)
         dumps.append(objects)
 
-    results = check_paths([*files, *more], descriptors.find(), access["driver"], checks, dumps)
+    results = check_paths([*files, *more], installed, access["driver"], checks, dumps)
     cluster.report_denied(results, denied)
 
     results.warnings = list(dict.fromkeys([*problems, *results.warnings]))

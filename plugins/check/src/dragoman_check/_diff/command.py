@@ -78,12 +78,12 @@ def diff(
 
 def _compare(paths: Sequence[Path], delete: Sequence[str], namespace: str, scope: Scope) -> report.Report:
     """Check the files, and forecast what applying them and deleting the named objects would change."""
-    checks, problems = command_plugins.checks()
+    installed = descriptors.find()
+    checks, problems = command_plugins.checks(managers=installed.managers)
     generators = [each.generator for each in checks if isinstance(each, command_plugins.SourceKind)]
     deletable = [*_DELETABLE, *(generator.kind for generator in generators)]
     deleted = [_parse_deleted(reference, deletable) for reference in delete]
 
-    installed = descriptors.find()
     files = list(find_files(paths))
     inputs = proposal.read(files, installed, namespace)
     # If the input has the output of ``helm template``, that names the driver.

@@ -4,7 +4,7 @@ The command checks the objects that a Network yields by the rules of its manager
 """
 
 import contextlib
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from typing import Final
 
@@ -12,6 +12,7 @@ from dragoman_allocator import quantity
 from dragoman_allocator.errors import InvalidInput
 from dragoman_hookspecs import (
     ConfigWarning,
+    DeviceManager,
     Fault,
     GeneratedObject,
     InvalidConfig,
@@ -30,11 +31,11 @@ from dragoman_kit.offers import Wanted
 from dragoman_kit.schema import dotted, unknown_key
 from dragoman_kit.wording import similar_names
 from dragoman_network._commands import _surroundings
-from dragoman_network._commands._in_force import entries_in_force
+from dragoman_network._commands._in_force import entries_in_force, translate_as_stored
 from dragoman_network._state import _needs
-from dragoman_network._translation import _paths
+from dragoman_network._translation import _managers, _paths
 from dragoman_network.spec import KIND
-from dragoman_network.translate import translate, translate_as_selected
+from dragoman_network.translate import translate
 
 _OBJECT_KEYS: Final = ("apiVersion", "kind", "metadata", "spec", "status")
 _LIMIT_DOMAIN: Final = "deviceclass.resource.kubernetes.io"
@@ -45,7 +46,8 @@ _TARGETS: Final = (KIND, kinds.DEVICE_CLASSES.kind)
 
 def register(request: RegisterChecks) -> None:
     """Register the checks and the references."""
-    request.add_generator(ObjectGenerator(kind=NETWORKS, annotation=NETWORK_ANNOTATION, generate=_generate))
+    generate = partial(_generate, request.managers)
+    request.add_generator(ObjectGenerator(kind=NETWORKS, annotation=NETWORK_ANNOTATION, generate=generate))
     request.add(NETWORKS.api_version, KIND, lambda networks: map(_ignored_namespace, networks))
     _surroundings.register(request)
     offers.add_check(request, partial(request.add, NETWORKS.api_version, KIND), _wanted)
@@ -56,14 +58,16 @@ def register(request: RegisterChecks) -> None:
         request.add_references(find)
 
 
-def _generate(body: JsonObject, driver: str) -> list[GeneratedObject]:
+def _generate(managers: Mapping[str, DeviceManager], body: JsonObject, driver: str) -> list[GeneratedObject]:
     faults = [Fault(key, unknown_key(key, _OBJECT_KEYS)) for key in body if key not in _OBJECT_KEYS]
     if not text_at(body, "metadata", "name"):
         faults.append(Fault("metadata.name", "is required, and must be a string"))
     if faults:
         raise InvalidConfig(faults)
 
-    network = translate(body, driver)
+    network = translate(body, driver, entry_list=_managers.named_list(body, managers))
+    if faults := list(_managers.faults(network.spec, managers)):
+        raise InvalidConfig(faults)
     return [
         GeneratedObject(
             body=manifest,
@@ -78,7 +82,7 @@ def _wanted(networks: Sequence[JsonObject], objects: ObjectReader, driver: str) 
     selected = entries_in_force(objects, driver)
     for body in networks:
         try:
-            network = translate_as_selected(body, driver, selected[text_at(body, "metadata", "name")])
+            network = translate_as_stored(body, objects, driver, selected[text_at(body, "metadata", "name")])
             yield [_needs.of_link(link) for link in network.links]
         except InvalidConfig:
             yield []  # The generator reports that.

@@ -22,11 +22,11 @@ from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.offers import Need, usable_offers
 from dragoman_kit.reports import NodeReport
 from dragoman_kit.wording import some
-from dragoman_network._commands._in_force import versions_in_force
+from dragoman_network._commands._in_force import translate_as_stored, versions_in_force
 from dragoman_network._state import _needs
 from dragoman_network._state._status import in_own_words
 from dragoman_network._state._stored import Stored, by_key
-from dragoman_network.translate import Translation, translate_as_selected
+from dragoman_network.translate import Translation
 
 _BY_POD: Final = itemgetter("namespace", "pod")
 
@@ -41,7 +41,7 @@ def describe(request: ExplainNetwork) -> Iterator[Section]:
 
     written = None
     with contextlib.suppress(InvalidConfig):
-        written = translate_as_selected(request.network, request.driver, stored.entries)
+        written = translate_as_stored(request.network, request.objects, request.driver, stored.entries)
     # A user who may not read fragments still gets an answer if the class selects the written version's entries.
     if written and set(written.entries) == set(stored.entries):
         needs = _needs.in_force(stored) or [_needs.of_link(link).need for link in written.links]

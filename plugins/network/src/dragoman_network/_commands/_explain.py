@@ -14,15 +14,16 @@ from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.offers import Lack
 from dragoman_kit.wording import similar_names, some
+from dragoman_network._commands._in_force import translate_as_stored
 from dragoman_network._state import _needs
-from dragoman_network._state._status import PROGRESSING, READY, remarks
+from dragoman_network._state._status import MANAGER_MISSING, PROGRESSING, READY, remarks
 from dragoman_network._state._stored import Stored
-from dragoman_network.translate import DRIVER_LABEL, Translation, translate_as_selected
+from dragoman_network.translate import DRIVER_LABEL, Translation
 
 _LIMIT_PREFIX: Final = "deviceclass.resource.kubernetes.io/"
 _STOPS_ALLOCATION: Final = (PROGRESSING, "NotOffered", "Unhealthy", "MtuTooLarge", "FeatureGateOff")
 """The reasons of a Network that has its class, and for which the scheduler may find no device."""
-_NOT_APPLIED: Final = ("InvalidSpec", "NameTaken", "Refused", "AddressesRefused")
+_NOT_APPLIED: Final = ("InvalidSpec", MANAGER_MISSING, "NameTaken", "Refused", "AddressesRefused")
 
 
 def explain(request: ExplainSubject) -> Iterator[Cause | Origin | Fact]:
@@ -82,7 +83,7 @@ def _of_network(
 
     try:
         selected = Stored(name, {("DeviceClass", name): device_class} if device_class else {}).entries
-        network = translate_as_selected(body, request.driver, selected)
+        network = translate_as_stored(body, request.objects, request.driver, selected)
     except InvalidConfig:
         return  # its class is from an earlier version, which is unknown
     yield from _of_subject(request.subject, network)

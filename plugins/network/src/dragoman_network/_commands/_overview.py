@@ -14,11 +14,10 @@ from dragoman_kit.commands.kinds import NETWORKS
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.offers import Nodes
 from dragoman_kit.wording import some
-from dragoman_network._commands._in_force import versions_in_force
+from dragoman_network._commands._in_force import translate_as_stored, versions_in_force
 from dragoman_network._state import _needs
 from dragoman_network._state._status import PROGRESSING, READY, in_own_words, not_ready_advice
 from dragoman_network._state._stored import Stored, has_lost_label, label_command
-from dragoman_network.translate import translate_as_selected
 
 
 def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Problem | Cause]:
@@ -88,7 +87,8 @@ def _of_node(request: ExplainStatus, networks: Iterable[JsonObject], versions: M
         if status.get("nodes", 0) < status.get("selectedNodes", 0):
             in_force = versions.get(network["metadata"]["name"])
             with contextlib.suppress(InvalidConfig):
-                for link in translate_as_selected(network, request.driver, in_force.entries if in_force else ()).links:
+                selected = in_force.entries if in_force else ()
+                for link in translate_as_stored(network, request.objects, request.driver, selected).links:
                     for absence in survey.diagnose(_needs.of_link(link).need).absences:
                         if request.node in absence.nodes:
                             by_cause[in_own_words(link, absence).why].append(link.name)

@@ -20,7 +20,7 @@ from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.offers import Absence, Diagnosis, Lack, Need, Offer, diagnose
 from dragoman_kit.wording import some
-from dragoman_network._commands._in_force import entries_in_force
+from dragoman_network._commands._in_force import entries_in_force, stored_entry_list
 from dragoman_network._state import _needs
 from dragoman_network._state._ranges import PoolInUse
 from dragoman_network._state._sharing import has_conflict
@@ -35,7 +35,9 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
     """Yield the consequences for each Network that differs."""
     before, after = _by_name(request.objects_before, NETWORKS), _by_name(request.objects_after, NETWORKS)
     changed = sorted(
-        name for name in before | after if object_at(before, name, "spec") != object_at(after, name, "spec")
+        name
+        for name in before | after
+        if _full_spec(before.get(name), request.objects_before) != _full_spec(after.get(name), request.objects_after)
     )
     if request.settings_after is None:
         if names := sorted(after) if request.settings_before else changed:
@@ -69,6 +71,12 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
     yield from _lost_namespaces(request, before, after)
 
 
+def _full_spec(network: JsonObject | None, objects: ObjectReader) -> JsonObject:
+    """Return a Network's spec with the list that its manager names, since writing that changes nothing."""
+    entry_list = stored_entry_list(network, objects) if network else ""
+    return object_at(network, "spec") | ({"entryList": entry_list} if entry_list else {})
+
+
 def _lost_namespaces(
     request: PreviewChange, before: dict[str, JsonObject], after: dict[str, JsonObject]
 ) -> Iterator[Consequence]:
@@ -100,7 +108,7 @@ class _Cluster:
 
     def translated(self, body: JsonObject) -> Translation:
         """Translate a Network as the controller would, with a device of its own if a node reports a conflict."""
-        shared = translate(body, self._driver)
+        shared = translate(body, self._driver, entry_list=stored_entry_list(body, self._objects))
         selected = self._entries_before[shared.name]
         if has_conflict(body, shared, selected, self._driver, lambda name: name in self._conflicts):
             return translate(body, self._driver, may_share=False)

@@ -32,7 +32,7 @@ from dragoman_network._controller._edits import Edits, Waiting, is_conflict
 from dragoman_network._controller._own_devices import OwnDevices
 from dragoman_network._controller._records import Records
 from dragoman_network._controller._stalls import Stalls
-from dragoman_network._controller._translations import Translations
+from dragoman_network._controller._translations import ManagerMissing, Translations
 from dragoman_network._controller._watches import NETWORKS, Watches
 from dragoman_network._state import _status
 from dragoman_network._state._ranges import Overlap
@@ -156,7 +156,8 @@ class _Reconciler:
                 self._report(name, None)
                 self._remove(stored, {})
             elif isinstance(network := self._translations.of(body), InvalidConfig):
-                self._refuse(body, stored, Verdict("InvalidSpec", str(network)))
+                reason = _status.MANAGER_MISSING if isinstance(network, ManagerMissing) else "InvalidSpec"
+                self._refuse(body, stored, Verdict(reason, str(network)))
             else:
                 self._apply(body, network, stored)
         except DragomanError as error:

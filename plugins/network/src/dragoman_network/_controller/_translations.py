@@ -6,8 +6,12 @@ from typing import NamedTuple
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, RunController
 from dragoman_kit import schema
 from dragoman_network._controller._own_devices import OwnDevices
-from dragoman_network._translation import _paths, _services
+from dragoman_network._translation import _managers, _paths, _services
 from dragoman_network.translate import Translation, translate
+
+
+class ManagerMissing(InvalidConfig):
+    """The Network may be valid, but the controller lacks the descriptor that names the list for its entry."""
 
 
 class _Version(NamedTuple):
@@ -56,12 +60,16 @@ class Translations:
         self._own_devices.forget(name)
 
     def _translate(self, body: JsonObject) -> Translation | InvalidConfig:
+        managers = self._request.managers
         try:
-            network = translate(body, self._driver)
+            network = translate(body, self._driver, entry_list=_managers.named_list(body, managers))
         except InvalidConfig as error:
             return InvalidConfig(error.faults)  # without the traceback, whose frames would stay in memory
 
         spec = network.spec
+        if faults := list(_managers.faults(spec, managers)):
+            return InvalidConfig(faults)
+
         in_settings = (fault for link in network.links for fault in self._request.check_settings(link.fragment))
         faults = _paths.in_network(spec, "ConfigFragment", in_settings)
         for fault in self._class_faults(network):
@@ -70,7 +78,12 @@ class Translations:
             )
             if not is_left_to_claims:
                 faults.append(Fault(_paths.parameter_path(spec, fault.path), fault.message))
-        return InvalidConfig(faults) if faults else network
+        if faults:
+            return InvalidConfig(faults)
+
+        if (key := _managers.needed_manager(body)) and key not in managers:
+            return ManagerMissing([Fault("spec.type", f"the controller has loaded no plugin with the manager {key}")])
+        return network
 
     def _class_faults(self, network: Translation) -> Sequence[Fault]:
         """Return the errors in the class's parameters, without those that only lack a VLAN which claims may choose."""

@@ -10,10 +10,12 @@ from dragoman_kit.offers import Absence, Diagnosis, Lack
 from dragoman_kit.wording import some
 from dragoman_network._state import _needs
 from dragoman_network._translation._links import Link
+from dragoman_network.spec import ENTRY_LISTS
 
 READY: Final = "Ready"
 PROGRESSING: Final = "Progressing"
 STALLED: Final = "Stalled"
+MANAGER_MISSING: Final = "ManagerMissing"
 MAX_NAMED_NODES: Final = 3
 _MAX_MESSAGE: Final = 2048
 _REASONS: Final = {Lack.UNHEALTHY: "Unhealthy", Lack.SMALL_MTU: "MtuTooLarge"}
@@ -24,6 +26,7 @@ _ADVICE: Final = {
     "MtuTooLarge": "raise that MTU, or lower the Network's mtu",
     "FeatureGateOff": "turn that feature gate on",
     "InvalidSpec": "correct the Network",
+    MANAGER_MISSING: "correct its type, or install the plugin; 'dragoman plugins' in the controller's pod shows errors",
 }
 
 
@@ -98,6 +101,9 @@ class _Message:
 def in_own_words(link: Link, absence: Absence) -> Absence:
     """Add to a cause what only the Network's fields can tell."""
     spec = link.spec
+    if absence.lack is Lack.UNKNOWN and spec.type not in ENTRY_LISTS:
+        advice = "each of its devices needs the attribute entry, with the name of the entry in its settings"
+        return replace(absence, evidence=f"manager {spec.type} lists no device for it", advice=advice)
     if absence.lack is Lack.UNKNOWN:
         parent = spec.parent or "a link that the selectors match"
         if spec.type != "sriov":

@@ -11,7 +11,7 @@ from typing import Final
 from dragoman_hookspecs import JsonObject, values
 from dragoman_kit import entries, generated, schema
 from dragoman_kit.networks import addressed_nics_entry
-from dragoman_network.spec import ENTRY_LISTS, NetworkSpec
+from dragoman_network.spec import NetworkSpec
 
 HARDWARE: Final = ("sriov", "netdev")
 """The types whose devices exist without the Network. Such a device can be in only one entry."""
@@ -34,7 +34,7 @@ class Entry:
     """The Network's VLAN, if the entry offers all VLANs to the Networks of its parent. Otherwise 0."""
 
 
-def build(network: str, spec: NetworkSpec, *, may_share: bool) -> Entry:
+def build(network: str, spec: NetworkSpec, entry_list: str, *, may_share: bool) -> Entry:
     """Return the entry of the Network with this name. Without ``may_share``, it shares none with other VLANs."""
     content = _defaults(spec) | dict(spec.entry)
     # Networks that choose the same hardware get the same entry, so that VFs of one PF serve several VLANs. The nodes
@@ -56,7 +56,7 @@ def build(network: str, spec: NetworkSpec, *, may_share: bool) -> Entry:
     if spec.type == "netdev" and spec.selectors and not skips_addressed_nics(spec):
         items.append({"name": addressed_nics_entry(name), **content})
 
-    settings = {spec.type: {spec.entry_list or ENTRY_LISTS[spec.type]: items}}
+    settings = {spec.type: {entry_list: items}}
     is_shared = spec.type == "bridge" or _is_true(content.get("shared"))
     return Entry(name=name, settings=settings, is_shared=is_shared, shared_vlan=(spec.vlan or 0) if common else 0)
 

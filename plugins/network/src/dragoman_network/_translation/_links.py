@@ -61,10 +61,10 @@ def label_values(values: Iterable[str]) -> str:
     return some([value or '""' for value in values])
 
 
-def build(name: str, spec: NetworkSpec, *, may_share: bool) -> tuple[Link, ...]:
+def build(name: str, spec: NetworkSpec, entry_list: str, *, may_share: bool) -> tuple[Link, ...]:
     """Return the links of the Network with this name. The one with the Network's own parent comes first."""
     return tuple(
-        _link(name, _narrowed(spec, parent, nodes), nodes, may_share=may_share)
+        _link(name, _narrowed(spec, parent, nodes), nodes, entry_list, may_share=may_share)
         for parent, nodes in _nodes_by_parent(spec)
     )
 
@@ -91,8 +91,8 @@ def _narrowed(spec: NetworkSpec, parent: str, nodes: LabelRequirement | None) ->
     return replace(spec, parent=parent, selectors=() if parent else spec.selectors, node_selector=selector)
 
 
-def _link(name: str, spec: NetworkSpec, nodes: LabelRequirement | None, *, may_share: bool) -> Link:
-    entry = _entries.build(name, spec, may_share=may_share)
+def _link(name: str, spec: NetworkSpec, nodes: LabelRequirement | None, entry_list: str, *, may_share: bool) -> Link:
+    entry = _entries.build(name, spec, entry_list, may_share=may_share)
     selector = schema.encode(spec.node_selector) if spec.node_selector else None
     fragment = generated.config_fragment("", {"deviceManagerConfigs": entry.settings}, selector)
     # Running pods need their devices after a reboot, so a changed fragment has another name.

@@ -6,7 +6,7 @@ from typing import Final
 
 from dragoman_hookspecs import Fault
 from dragoman_network._translation import _addresses
-from dragoman_network.spec import NetworkSpec
+from dragoman_network.spec import ENTRY_LISTS, NetworkSpec
 
 _SHORT_FORMS: Final = ("vlan", "mtu", "dhcp", "routes", "podIfName", "namespaces", "namespaceSelector", "allowed")
 """The parameters whose errors have the same path in the Network's ``spec``."""
@@ -80,7 +80,8 @@ def _fragment_path(spec: NetworkSpec, path: str) -> str:
 
     key = _first_key(within)
     if key not in spec.entry:
-        if key in _ENTRY_FIELDS:
+        # A plugin's manager gets only the parent and the selectors from the Network's own fields.
+        if key in _ENTRY_FIELDS and (key == "parentIfName" or spec.type in ENTRY_LISTS):
             return f"spec.{_ENTRY_FIELDS[key]}"
         if key in ("selectors", "pfs"):
             return f"spec.selectors{within.removeprefix(key)}" if spec.selectors else "spec.parent"

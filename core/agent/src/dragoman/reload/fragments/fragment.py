@@ -204,7 +204,7 @@ def parse(source: JsonObject, installed: Installed) -> Fragment:
     except InvalidConfig as error:
         return dataclasses.replace(fragment, faults=tuple(error.faults))
 
-    managers = {plugin.settings_key: plugin for plugin in installed.descriptors if isinstance(plugin, DeviceManager)}
+    managers = installed.managers
     entries: list[Entry] = []
     # The devices of a pool that matches nothing would go into the default pool, so the whole fragment is left out.
     faults = empty_values(spec["spec"], installed.descriptors, "spec.spec")

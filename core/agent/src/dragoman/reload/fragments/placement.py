@@ -8,7 +8,7 @@ which is how the devices of fragments are told from the node's own. The *composi
 fragments' entries to the settings. A *cause* is a problem by which a manager says why it does not offer a device.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
@@ -25,7 +25,8 @@ from dragoman.reload.fragments.fragment import Fragment, entry_classes
 from dragoman.settings import Settings
 from dragoman.settings.installed import Installed
 from dragoman.settings.kinds import FRAGMENTS_POOL
-from dragoman_hookspecs import Allocation, Device, DeviceManager, Inventory, Problem
+from dragoman.standard.plugins import MANAGER_TYPES
+from dragoman_hookspecs import Allocation, Device, Inventory, Problem
 from dragoman_kit.causes import ENTRY_CONFLICT, not_offered
 from dragoman_kit.entries import ATTRIBUTE
 from dragoman_kit.networks import DefinitionEntry, may_serve_several, shares_vlans
@@ -56,9 +57,7 @@ class Placement:
             if (key := (entry.manager.type, entry.name)) in self._added
         }
         """In the order of precedence."""
-        managers = (
-            plugin for plugin in installed.descriptors if isinstance(plugin, DeviceManager) and entry_classes(plugin)
-        )
+        managers = [manager for manager in installed.managers.values() if entry_classes(manager)]
         self._own = {manager.type: own_entries(settings, manager).keys() for manager in managers}
         """The names of the node's own entries, by manager."""
         self._owners: dict[EntryKey, DefinitionEntry | None] = {}
@@ -172,6 +171,8 @@ class Placement:
         causes: dict[str, list[Problem]] = {manager: [] for manager in lists}
         for key, evidence in self._contest.conflicts:
             causes[key[0]].append(self._conflict(key, evidence))
+        for manager, listing in lists.items():
+            causes[manager] += self._missing_attribute(manager, listing, topology or Topology())
         self._refusals = Refusals(self._contest.refusals)
         for manager, cause in self._refusals.causes():
             causes[manager].append(cause)
@@ -205,9 +206,29 @@ class Placement:
     def _conflict(self, key: EntryKey, evidence: str) -> Problem:
         """Return the cause for an entry's devices that are left out. ``evidence`` says with what they conflict."""
         manager, entry = key
-        added = self._added[key]
-        headline = f"{manager} devices of {added.origin or added.fragments[0].title} are not offered"
-        return not_offered(ENTRY_CONFLICT, headline, evidence, entries=[entry])
+        return not_offered(ENTRY_CONFLICT, self._headline(manager, entry), evidence, entries=[entry])
+
+    def _missing_attribute(self, manager: str, listed: Inventory, topology: Topology) -> Iterator[Problem]:
+        """Yield a cause for each Network of a manager that lists devices, none of which names its entry.
+
+        A manager that is known to set the attribute may also list such devices, for the node's entries without a name.
+        """
+        if not listed.devices or any(ATTRIBUTE in device.attributes for device in listed.devices):
+            return
+        explained = {entry for cause in listed.causes for entry in cause.entries}
+        for (type_, entry), added in self._added.items():
+            if type_ != manager or not added.by_network or entry in explained:
+                continue
+            descriptor, parent = added.entry.manager, added.entry.raw.get("parentIfName")
+            sets_attribute = descriptor.settings_key in MANAGER_TYPES or ATTRIBUTE in (descriptor.attributes or ())
+            if not sets_attribute and (parent is None or str(parent) in topology.links):
+                evidence = f"the devices of manager {descriptor.settings_key} lack the attribute {ATTRIBUTE}"
+                cause = not_offered("NoEntryAttribute", self._headline(manager, entry), evidence, entries=[entry])
+                yield replace(cause, advice="in the plugin, set it to the name of each device's entry in the settings")
+
+    def _headline(self, manager: str, entry: str) -> str:
+        added = self._added[manager, entry]
+        return f"{manager} devices of {added.origin or added.fragments[0].title} are not offered"
 
     def _listing(
         self, manager: str, listed: Inventory, kept: Sequence[Device], conflicts: Sequence[Problem]
