@@ -1281,6 +1281,8 @@ spec:
       + variables.added40 + variables.added41 + variables.added42 + variables.added43).transformList(i,
       line, i < 5, line).join(" | ")
   variables:
+  - expression: '"  "'
+    name: pluginNames
   - expression: string(dyn(object).metadata.name)
     name: name
   - expression: 'oldObject == null ? [dyn(object).spec] : [dyn(object).spec, dyn(oldObject).spec]'
@@ -2740,10 +2742,44 @@ spec:
       must be an object, not %s\n".format([x0])))[0] : "")].join("") : "") : "").split("\n"))].map(m,
       m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
     name: added41
-  - expression: '[variables.specs.map(s, [(!(s.type in ["macvlan", "ipvlan", "vlan",
-      "bridge", "sriov", "netdev"]) && !("entryList" in s && !(s["entryList"] in [dyn(null),
-      dyn(""), dyn([]), dyn({})])) ? "spec.type: must be one of macvlan, ipvlan, vlan,
-      bridge, sriov, netdev, or set entryList\n" : ""), (s.type in ["macvlan", "ipvlan",
+  - expression: '[variables.specs.map(s, [(s.type == "" ? "spec.type: must be one of
+      macvlan, ipvlan, vlan, bridge, sriov, netdev, or the key of a plugin''s manager\n"
+      : ""), (string(s.type).lowerAscii().replace("-", "").replace("_", "").matches("^(.?acvlan|.macvlan|amcvlan|m.?cvlan|m.acvlan|ma.?vlan|ma.cvlan|mac.?lan|mac.vlan|maclvan|macv.?an|macv.lan|macvaln|macvl.?n|macvl.an|macvla.?|macvla.n|macvlan|macvlan.|macvlan.?|macvlna|mavclan|mcavlan)$")
+      && !("entryList" in s && !(s["entryList"] in [dyn(null), dyn(""), dyn([]), dyn({})]))
+      && !(s.type in ["macvlan", "ipvlan", "vlan", "bridge", "sriov", "netdev", "bridged",
+      "vxlan", "wlan"]) && !variables.pluginNames.contains(" " + string(s.type).lowerAscii().replace("-",
+      "").replace("_", "") + " ") ? "spec.type: is not known; did you mean macvlan?
+      If another manager is meant, set entryList\n" : ""), (string(s.type).lowerAscii().replace("-",
+      "").replace("_", "").matches("^(.?pvlan|.ipvlan|i.?vlan|i.pvlan|ip.?lan|ip.vlan|iplvan|ipv.?an|ipv.lan|ipvaln|ipvl.?n|ipvl.an|ipvla.?|ipvla.n|ipvlan|ipvlan.|ipvlan.?|ipvlna|ivplan|pivlan)$")
+      && !("entryList" in s && !(s["entryList"] in [dyn(null), dyn(""), dyn([]), dyn({})]))
+      && !(s.type in ["macvlan", "ipvlan", "vlan", "bridge", "sriov", "netdev", "bridged",
+      "vxlan", "wlan"]) && !variables.pluginNames.contains(" " + string(s.type).lowerAscii().replace("-",
+      "").replace("_", "") + " ") ? "spec.type: is not known; did you mean ipvlan? If
+      another manager is meant, set entryList\n" : ""), (string(s.type).lowerAscii().replace("-",
+      "").replace("_", "").matches("^(.?lan|.vlan|lvan|v.?an|v.lan|valn|vl.?n|vl.an|vla.?|vla.n|vlan|vlan.|vlan.?|vlna)$")
+      && !("entryList" in s && !(s["entryList"] in [dyn(null), dyn(""), dyn([]), dyn({})]))
+      && !(s.type in ["macvlan", "ipvlan", "vlan", "bridge", "sriov", "netdev", "bridged",
+      "vxlan", "wlan"]) && !variables.pluginNames.contains(" " + string(s.type).lowerAscii().replace("-",
+      "").replace("_", "") + " ") ? "spec.type: is not known; did you mean vlan? If
+      another manager is meant, set entryList\n" : ""), (string(s.type).lowerAscii().replace("-",
+      "").replace("_", "").matches("^(.?ridge|.bridge|b.?idge|b.ridge|birdge|br.?dge|br.idge|brdige|bri.?ge|bri.dge|brid.?e|brid.ge|brideg|bridg.?|bridg.e|bridge|bridge.|bridge.?|brigde|rbidge)$")
+      && !("entryList" in s && !(s["entryList"] in [dyn(null), dyn(""), dyn([]), dyn({})]))
+      && !(s.type in ["macvlan", "ipvlan", "vlan", "bridge", "sriov", "netdev", "bridged",
+      "vxlan", "wlan"]) && !variables.pluginNames.contains(" " + string(s.type).lowerAscii().replace("-",
+      "").replace("_", "") + " ") ? "spec.type: is not known; did you mean bridge? If
+      another manager is meant, set entryList\n" : ""), (string(s.type).lowerAscii().replace("-",
+      "").replace("_", "").matches("^(.?riov|.sriov|rsiov|s.?iov|s.riov|sirov|sr.?ov|sr.iov|sri.?v|sri.ov|srio.?|srio.v|sriov|sriov.|sriov.?|srivo|sroiv)$")
+      && !("entryList" in s && !(s["entryList"] in [dyn(null), dyn(""), dyn([]), dyn({})]))
+      && !(s.type in ["macvlan", "ipvlan", "vlan", "bridge", "sriov", "netdev", "bridged",
+      "vxlan", "wlan"]) && !variables.pluginNames.contains(" " + string(s.type).lowerAscii().replace("-",
+      "").replace("_", "") + " ") ? "spec.type: is not known; did you mean sriov? If
+      another manager is meant, set entryList\n" : ""), (string(s.type).lowerAscii().replace("-",
+      "").replace("_", "").matches("^(.?etdev|.netdev|entdev|n.?tdev|n.etdev|ne.?dev|ne.tdev|nedtev|net.?ev|net.dev|netd.?v|netd.ev|netde.?|netde.v|netdev|netdev.|netdev.?|netdve|netedv|ntedev)$")
+      && !("entryList" in s && !(s["entryList"] in [dyn(null), dyn(""), dyn([]), dyn({})]))
+      && !(s.type in ["macvlan", "ipvlan", "vlan", "bridge", "sriov", "netdev", "bridged",
+      "vxlan", "wlan"]) && !variables.pluginNames.contains(" " + string(s.type).lowerAscii().replace("-",
+      "").replace("_", "") + " ") ? "spec.type: is not known; did you mean netdev? If
+      another manager is meant, set entryList\n" : ""), (s.type in ["macvlan", "ipvlan",
       "vlan", "bridge", "sriov", "netdev"] && ("entryList" in s && !(s["entryList"]
       in [dyn(null), dyn(""), dyn([]), dyn({})])) ? "spec.entryList: is only for other
       managers; remove it\n" : ""), (s.type in ["macvlan", "ipvlan", "vlan", "bridge",
