@@ -2,6 +2,7 @@
 
 import itertools
 import re
+import select
 import time
 
 import pytest
@@ -116,6 +117,28 @@ def test_a_link_with_seven_addresses_stays_below_that_limit(attach):
         attach(*addresses)
     assert {request.address for request in requests if request.is_probe} >= set(map(bare, addresses))
     assert arp_peak(requests) < 15
+
+
+def test_a_link_whose_addresses_are_taken_in_two_subnets_stays_below_that_limit(attach):
+    addresses = ("192.0.2.10/24", "198.51.100.10/24")
+    take(*addresses)
+    with neighbour("switch") as requests, pytest.raises(AddressConflict):
+        attach(*addresses)
+    assert arp_peak(requests) < 15
+
+
+@FAMILIES
+def test_an_answer_counts_although_a_busy_agent_reads_it_only_after_the_round(attach, monkeypatch, address):
+    take(address)
+    poll = select.poll
+
+    def after_a_stall():
+        time.sleep(0.03)
+        return poll()
+
+    monkeypatch.setattr(select, "poll", after_a_stall)
+    with pytest.raises(AddressConflict):
+        attach(address)
 
 
 @pytest.mark.parametrize(

@@ -88,8 +88,10 @@ class HolderSearch:
         self._check_rate()
         answers = self._ask()
 
-        holders = {}
+        holders: dict[str, Holder] = {}
         for address in self.addresses:
+            if holders and self._lacks_packets_for_sample(address):
+                continue  # The link cannot start anyway, and its next attempt probes for this address again.
             if holder := self._holder(address, answers):
                 holders[str(address.ip)] = holder
         return holders
@@ -125,6 +127,10 @@ class HolderSearch:
         """Return whether another unicast leaves enough ARP packets for the sample and the announcements."""
         is_ipv6 = ip_address(answer.address).version == 6
         return is_ipv6 or self.history.arp_left() > self._sample_packets() + self._ipv4_count()
+
+    def _lacks_packets_for_sample(self, address: Interface) -> bool:
+        is_unsampled = address.version == 4 and address.network not in self.history.samples
+        return is_unsampled and self.history.arp_left() < _SAMPLE_SIZE
 
     def _holder(self, address: Interface, answers: _Answers) -> Holder | None:
         machines = _macs(answers.confirmed, address.ip)

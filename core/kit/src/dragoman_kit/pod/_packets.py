@@ -15,6 +15,8 @@ BROADCAST = b"\xff" * 6
 
 _SOL_PACKET, _ADD_MEMBERSHIP = 263, 1
 _MAX_BYTES = 4096
+_MAX_LATE_READS = 256
+"""About what a socket's buffer holds. The limit keeps a flood from prolonging a wait for ever."""
 _ALL_PROTOCOLS = 0x0003
 _SOURCE_AT, _PROTOCOL_AT, _PAYLOAD_AT = 6, 12, 14
 """Offsets in an Ethernet frame, which begins with the destination's MAC."""
@@ -112,8 +114,17 @@ def receive(sockets: Sequence[PacketSocket], seconds: float) -> Iterator[tuple[i
     poll = select.poll()
     for descriptor in by_descriptor:
         poll.register(descriptor, select.POLLIN)
-    while (left := deadline - time.monotonic()) > 0:
-        for descriptor, _ in poll.poll(left * 1000):
+
+    # A busy agent may get no CPU until the deadline, so it still reads what has arrived by then.
+    late_reads = 0
+    while late_reads < _MAX_LATE_READS:
+        left = deadline - time.monotonic()
+        ready = poll.poll(max(left, 0) * 1000)
+        if left <= 0:
+            if not ready:
+                return
+            late_reads += 1
+        for descriptor, _ in ready:
             if packet := by_descriptor[descriptor].read():
                 yield by_descriptor[descriptor].protocol, *packet
 
