@@ -111,6 +111,12 @@ async def test_multicast_stays_on_the_link_unless_its_route_names_a_gateway(make
         gateways = {route["dst"]: route.get("gateway") for route in routes}
         assert (gateways["224.0.0.0/4"], gateways["255.255.255.255"], gateways["232.0.0.0/8"]) == (None, None, gateway)
 
+    # The route of the second link is the fallback for the first.
+    first, _ = hop(harness, "both", "ff05::c")
+    with inside(harness.node.pods.netns("both")):
+        ip(f"link set {first} down")
+    assert {first, hop(harness, "both", "ff05::c")[0]} == set(networks)
+
 
 def racks(number, **more):
     groups = [

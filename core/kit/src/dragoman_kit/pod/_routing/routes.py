@@ -14,8 +14,9 @@ from dragoman_kit.pod._routing.entries import LOCK, destination, metric
 from dragoman_kit.pod._routing.numbers import CLUSTER_LINK, IPV6_METRIC, KERNEL, LOCAL_TABLE, MAIN_TABLE
 from dragoman_kit.pod._routing.withholding import Precedence
 
+_KERNEL_MULTICAST_METRIC = 256
 _LAST_MULTICAST_METRIC = 200
-"""Below the 256 of the kernel's multicast routes, with room for the same route over further links."""
+"""Below that of the kernel's multicast routes, with room for the same route over further links."""
 
 
 def add_route(
@@ -54,7 +55,9 @@ def _add_behind(inside: Netlink, index: int, entry: Entry) -> None:
     """Add a route with the next free metric, so that it serves sockets bound to its link, and as a fallback."""
     listed = inside.table(entry["table"], family=entry["family"], where=_prefilters.may_share_destination(entry))
     rivals = {metric(other): other for other in listed if other.get("dst") == entry.get("dst")}  # by metric
-    for other in rivals.values():
+    for number, other in rivals.items():
+        if entry["table"] == LOCAL_TABLE and number == _KERNEL_MULTICAST_METRIC:
+            continue  # Every link has this route, behind that of eth0.
         if other.get("oif") == index and other.get("gateway") == entry.get("gateway"):
             return  # The link has this route already.
 
