@@ -89,6 +89,7 @@ properties:
       netnsDir: *path
       stateDir: *path
       runDir: *path
+      dropInDir: *optionalPath
   apiServer:
     properties:
       host: *text

@@ -99,6 +99,8 @@ host:
   netnsDir: /var/run/netns
   stateDir: /var/lib/dragoman
   runDir: /run/dragoman
+  # A folder of each node, such as /etc/dragoman/conf.d, whose files the agent reads as drop-ins (docs/operate/configure.md).
+  dropInDir: ""
 
 # For clusters in which the `kubernetes` Service cannot be reached, such as those without kube-proxy.
 apiServer:

@@ -25,6 +25,10 @@ so that a wrong kubelet root is reported as a failed mount.
 {{- if $paths.sys }}
 {{- $_ := set $mounts "sysfs" (dict "path" "/sys" "mountPath" "/host/sys" "type" "Directory") }}
 {{- end }}
+{{- with .Values.host.dropInDir }}
+{{- /* It lies in the ConfigMap's read-only mount, in which the kubelet creates the mount point. */}}
+{{- $_ := set $mounts "drop-ins" (dict "path" . "mountPath" "/etc/dragoman/conf.d" "readOnly" true) }}
+{{- end }}
 {{- $capabilities := concat (list "NET_ADMIN" "NET_BROADCAST" "NET_RAW" "SYS_ADMIN") (ternary (list "SYS_PTRACE") list $agent.hostPID) }}
 {{- $privileged := false }}
 {{- $granted := dict }}
@@ -114,7 +118,7 @@ spec:
             {{- end }}
             {{- end }}
             {{- if and (include "dragoman.policyEnforced" .) (not (has "DRAGOMANBLOCKEDPLUGINS" $given)) }}
-            {{- /* An image without the plugin must not run open. The settings may still turn off any of its parts. */}}
+            {{- /* An image without a working plugin must not run open. The settings may still turn off any of its parts. */}}
             - {name: AGENT_REQUIRED_IMPORTS, value: "dragoman-policy"}
             {{- end }}
             {{- include "dragoman.env" . | nindent 12 }}

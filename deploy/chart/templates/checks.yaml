@@ -85,6 +85,11 @@
 {{- end }}
 {{- end }}
 {{- range $name, $plugin := .Values.plugins }}
+{{- range $plugin.hostPaths }}
+{{- if and $.Values.host.dropInDir (dig "enabled" true $plugin) (eq (.mountPath | default .path | clean) "/etc/dragoman/conf.d") }}
+{{- $errors = append $errors (printf "plugins.%s.hostPaths and host.dropInDir both mount /etc/dragoman/conf.d: remove it from hostPaths" $name) }}
+{{- end }}
+{{- end }}
 {{- if and $plugin.imagePullPolicy (not $plugin.image) }}
 {{- $errors = append $errors (printf "plugins.%s.imagePullPolicy needs plugins.%s.image" $name $name) }}
 {{- end }}

@@ -44,7 +44,7 @@ TEXTS = {
     **dict.fromkeys(["apiServer.host", "deviceClasses.x.pool", "deviceClasses.x.extendedResourceName"], "@"),
     **{key: ["@"] for key in ("global.imagePullSecrets", "thirdPartyNames", "admission.extraParameters")},
     **{f"host.{key}": "/@/a" for key in ("kubeletRoot", "runtimeSocket", "nriSocket")},
-    **{f"host.{key}Dir": "/@" for key in ("cdi", "netns", "state", "run")},
+    **{f"host.{key}Dir": "/@" for key in ("cdi", "netns", "state", "run", "dropIn")},
     **{f"monitoring.{key}.labels": {"a": "@"} for key in ("serviceMonitor", "alerts", "dashboard")},
     **{f"{part}.{key}": value for part in ("agent", "controller") for key, value in POD.items()},
     **{f"multus.{key}": ["@"] for key in ("namespaces", "leftToMultus")},
@@ -421,6 +421,22 @@ def test_a_pod_keeps_the_paths_of_its_own_mounts():
     assert variables["DRAGOMAN_PATHS__CDI_DIR"] == "/run/specs"
     assert variables["DRAGOMAN_PATHS__KUBELET_ROOT"] == "/var/lib/kubelet"
     assert "DRAGOMAN_PATHS__RUN_DIR" not in variables
+
+
+def test_a_folder_of_the_host_is_the_agents_drop_in_folder_only_on_request():
+    def drop_in_mounts(pod):
+        return [mount for mount in pod["containers"][0]["volumeMounts"] if mount["mountPath"] == folder]
+
+    folder, values = "/etc/dragoman/conf.d", {"host.dropInDir": "/srv/drop ins"}
+    assert drop_in_mounts(pod_of(render({}), "DaemonSet/dragoman-agent")) == []
+
+    pod = pod_of(render(values), "DaemonSet/dragoman-agent")
+    (mount,) = drop_in_mounts(pod)
+    (volume,) = [volume for volume in pod["volumes"] if volume["name"] == mount["name"]]
+    assert (mount["readOnly"], volume["hostPath"]) == (True, {"path": "/srv/drop ins", "type": "DirectoryOrCreate"})
+
+    assert "dropInDir" in mistakes({"host.dropInDir": "conf.d"})
+    assert "both mount" in mistakes(values | {"plugins.optics.hostPaths": [{"path": folder}]})
 
 
 def test_the_values_of_the_production_page_render_a_class_and_settings_that_pass_config_check(tmp_path):

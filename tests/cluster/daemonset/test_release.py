@@ -42,6 +42,34 @@ def test_a_pod_gets_a_link_and_an_address_on_the_network_of_the_tutorial(case):
     case.until(lambda: [is_ready(pod) for pod in case.agent.pods("controller")] == [True], "the controller is ready")
 
 
+def test_drop_ins_in_a_folder_of_the_host_apply_at_once_beside_the_config_map(case):
+    def in_force():
+        return case.agent.ask("settings")
+
+    folder = case.node.spaces.path("/run/drop-ins")
+    assert not folder.exists()
+    case.agent.settings["paths"] = {"dropInDir": "/run/drop-ins"}
+    case.agent.restart()
+    (pod,) = (each["metadata"]["name"] for each in case.agent.pods())
+    in_namespace = partial(case.node.kubectl, f"--namespace={helm.NAME}")
+
+    (folder / "10.toml").write_text('logging.format = "json"')
+    case.until(lambda: in_force()["values"]["logging"]["format"] == "json", "the drop-in applies")
+    assert in_force()["origins"]["logging.format"] == "/etc/dragoman/conf.d/10.toml"
+    with pytest.raises(Failed, match="Read-only file system"):
+        in_namespace("exec", pod, "--", "touch", "/etc/dragoman/conf.d/20.toml")
+
+    # The kubelet replaces the content of the folder above the mount. A changed pod has it do so at once.
+    case.agent.upgrade({"settings.logging.level": "warning"})
+    in_namespace("annotate", "pod", pod, "synced=now")
+    case.until(lambda: in_force()["values"]["logging"]["level"] == "warning", "the new ConfigMap applies", 150)
+    assert in_force()["values"]["logging"]["format"] == "json"
+
+    (folder / "10.toml").unlink()
+    case.until(lambda: in_force()["values"]["logging"]["format"] != "json", "the drop-in is gone")
+    assert [each["metadata"]["name"] for each in case.agent.pods()] == [pod]
+
+
 def test_an_upgrade_and_a_rollback_lose_no_device_and_fail_no_pod(case):
     names = []
 
