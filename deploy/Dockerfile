@@ -32,8 +32,8 @@ RUN python3 -m venv --without-pip /opt/dragoman \
  && python3 -m compileall -q -x '/(kubernetes/client/(api|models)|pip|tests?|idlelib|tkinter)/' \
       /opt/dragoman/lib "$(python3 -c 'import sysconfig; print(sysconfig.get_path("stdlib"))')"
 COPY --from=wheels /dist /opt/dragoman/wheels
-# The import fails the build, and not every node, if the base lacks a shared library.
-RUN pip install --no-index /opt/dragoman/wheels/*.whl && python -c 'import dragoman.app.agent'
+# The check fails the build, and not every node, if a library is missing, also one that is imported lazily.
+RUN pip install --no-index /opt/dragoman/wheels/*.whl && dragoman plugins --check-imports
 # The chart installs plugins into that folder. For building them, the constraints pin every dependency and name our own
 # packages by file, so that pip asks no index for them. Python warns at each start if the folder does not exist.
 RUN mkdir /opt/dragoman/plugins \

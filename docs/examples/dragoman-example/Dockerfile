@@ -6,6 +6,8 @@ FROM ${DRAGOMAN} AS build
 COPY . /src
 # The constraints keep Dragoman's pinned versions, and take its own packages from the image: they are not on PyPI.
 RUN pip wheel --constraint /opt/dragoman/constraints.txt --wheel-dir /wheels /src
+# A missing library fails the build, also one that the plugin imports lazily.
+RUN pip install --no-index /wheels/*.whl && dragoman plugins --check-imports
 
 FROM ${BASE}
 COPY --from=build /wheels /wheels
