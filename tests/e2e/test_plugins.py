@@ -242,6 +242,7 @@ async def test_devices_of_a_plugin_that_was_uninstalled_can_be_released(make_har
     harness = await make_harness()
     harness.script("odd")
     await harness.start()
+    links = harness.host_links()
     harness.start_pod("odd", {"podIfName": "net1"}, request=objects.request(device_class_name="odd"))
     await harness.running("odd")
     published = harness.published()
@@ -261,7 +262,10 @@ async def test_devices_of_a_plugin_that_was_uninstalled_can_be_released(make_har
     assert "dragoman-odd" in row["failure"]
     released = await harness.run("allocations", "release", uid)
     assert (released.code, released.err) == (0, "")
-    assert released.out == f"released {row['device']} of claim {row['claim']}\n"
+    first, left = released.out.splitlines()
+    assert first == f"released {row['device']} of claim {row['claim']}"
+    (link,) = harness.host_links() - links
+    assert left.startswith(f"left on the node: link {link}, and whatever dragoman-odd has set up")
     await harness.ended("odd")
     assert await harness.agent.ask("allocations") == []
     remaining = published.keys() - {"odd0", "odd1"}

@@ -43,7 +43,7 @@ from dragoman.model.allocations.records import AllocationRow, are_prepared
 from dragoman.model.claims.claim import Claim, ClaimRef, PrepareAnswer
 from dragoman.model.claims.status import ClaimStatus
 from dragoman.model.errors import Failure, Unavailable, summarize
-from dragoman.reconcile import describe, namespace_labels
+from dragoman.reconcile import describe, leftovers, namespace_labels
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Action, Goal, Step
 from dragoman.reconcile.failed_prepares import FailedPrepares
@@ -79,6 +79,8 @@ class Released:
     """The names of the freed devices."""
     taken: tuple[Taken, ...] = ()
     """The devices that running pods were still using."""
+    left: tuple[str, ...] = ()
+    """What stays on the node, because the plugin that would remove it is not running."""
 
 
 class ClaimService:
@@ -122,6 +124,7 @@ class ClaimService:
             )
 
         claim = rows[0].claim
+        attachments = [ledger.attachment(row.key) for row in rows]
         outcome = await self._free(claim, Request(Goal.FREE if from_pods else Goal.FREE_IF_UNUSED, manual=True))
 
         async def no_devices() -> ClaimStatus:
@@ -130,7 +133,10 @@ class ClaimService:
         # Kubernetes clears status entries on deallocation, but this claim may stay allocated.
         self._context.status.report(claim.uid, no_devices)
         taken = tuple(Taken(device=use.device, pod=use.sandbox.label) for use in outcome.taken)
-        return Released(claim=claim.path, devices=tuple(row.key.device for row in rows), taken=taken)
+        left = []
+        for row, attachment in zip(rows, attachments, strict=True):
+            left += await leftovers.of_device(self._context, row, attachment)
+        return Released(claim=claim.path, devices=tuple(row.key.device for row in rows), taken=taken, left=tuple(left))
 
     async def _prepare(self, ref: ClaimRef) -> PrepareAnswer:
         claim = None

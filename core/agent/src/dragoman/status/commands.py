@@ -107,7 +107,7 @@ class Commands:
         async with self.operation(f"release {claim}"):
             released = await self.inspector.engine().claims.release(claim, from_pods=force)
         taken = tuple(TakenDevice(pod=device.pod, device=device.device) for device in released.taken)
-        return ReleaseResult(claim=released.claim, released=tuple(released.devices), taken=taken)
+        return ReleaseResult(claim=released.claim, released=tuple(released.devices), taken=taken, left=released.left)
 
 
 def _query(read: Callable[[], object]) -> Handler:

@@ -193,3 +193,5 @@ class ReleaseResult(Record, frozen=True, kw_only=True):
     claim: str = ""
     released: tuple[str, ...]
     taken: tuple[TakenDevice, ...] = ()
+    left: tuple[str, ...] = ()
+    """What stays on the node."""

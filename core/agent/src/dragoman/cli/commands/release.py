@@ -15,8 +15,8 @@ def release(options: Options, claim: str, force: bool) -> None:
     """Free the devices of a claim; dragoman allocations -o wide shows the UIDs.
 
     Links return to the host from what the ledger recorded, files are removed and the rows deleted, also where the
-    device manager that prepared them is not installed any more. A claim whose device a running pod has is refused:
-    delete the pod first, or use --force.
+    device manager that prepared them is not installed any more. What only such a plugin could remove stays on the node,
+    and is listed. A claim whose device a running pod has is refused: delete the pod first, or use --force.
     """
     answer = ask_for(ReleaseResult, options, "release", {"uid": claim, "force": force}, seconds=60)
     if not answer.released:
@@ -26,3 +26,5 @@ def release(options: Options, claim: str, force: bool) -> None:
     click.echo(f"released {', '.join(answer.released)} of claim {answer.claim}")
     for taken in answer.taken:
         click.echo(f"pod {taken.pod} keeps running without {taken.device}")
+    for left in answer.left:
+        click.echo(f"left on the node: {left}")

@@ -137,6 +137,10 @@ class AddressHooks:
             raise DeviceError(f"address provider {lease.provider} did not assign {missing}; remove requestedAddresses")
         return assigned
 
+    def is_loaded(self, type_: str) -> bool:
+        """Return whether the provider of this type is loaded."""
+        return type_ in self._providers()
+
     def replaces_taken(self, record: Record) -> bool:
         """Return whether the device's provider can replace addresses that other machines use."""
         calls = self._providers().get(_lease(record).provider)
