@@ -6,6 +6,7 @@ import re
 import shlex
 import shutil
 import sys
+from functools import partial
 
 import pytest
 import yaml
@@ -89,7 +90,15 @@ def project(session_cluster):
         metadata, code = copy / "pyproject.toml", copy / "src" / "dragoman_serial" / "__init__.py"
         metadata.write_text(metadata.read_text().replace('"0.1.0"', f'"{version}"'))
         code.write_text(code.read_text() + more_code)
-        agent_image.build_plugin(copy, f"docker.io/library/{IMAGE}:{version}", folder / f"{version}.tar")
+        build = partial(
+            agent_image.build_plugin, copy, f"docker.io/library/{IMAGE}:{version}", folder / f"{version}.tar"
+        )
+        if more_code:
+            with pytest.raises(Failed, match="No module named 'libgone'"):
+                build()
+            dockerfile = copy / "Dockerfile"
+            dockerfile.write_text(dockerfile.read_text().replace(" && dragoman plugins --check-imports", ""))
+        build()
         session_cluster.import_images(folder / f"{version}.tar")
     return folder / IMAGE
 
@@ -158,7 +167,7 @@ def test_the_life_of_a_generated_plugin(cluster, project, release, case):
             assert (release.ready(), len(release.pods())) == (serving, 4)
 
             release.upgrade("--set=plugins.serial.enabled=false", "--set=agent.maxSurge=3")
-            release.wait_blocked("plugin serial is blocked, but pods hold its devices")
+            release.wait_blocked("plugin serial is turned off, but still has devices in pod")
             assert reads_zeros(case)
         release.roll_out()
         removal = "--set=plugins.serial=null,settings.deviceManagerConfigs.serial=null"

@@ -105,6 +105,15 @@ async def key_is_read_only_at_start(node):
     await node.restart()
 
 
+@fault("PluginInUse", naming=["plugin dummy", "pod default/app"])
+async def plugin_in_use_is_blocked(node):
+    await node.running_pod("app", "dummy")
+    before = node.settings().get("blockedPlugins", [])
+    node.configure(blockedPlugins=[*before, "dummy"])
+    yield
+    node.configure(blockedPlugins=before)
+
+
 @fault(
     "Conflicting",
     "this one changes no node",

@@ -153,6 +153,19 @@ CASES = {
         {"reports": [report(said(pod="a"), candidate=said("StartFailed", pod="b"))], "pods": [pod("a")]},
         [],
     ),
+    "stopped rollout": (
+        {
+            "reports": [
+                report(
+                    said("UpgradeBlocked", "RestartRequired", "EmptyPool", pod="a"),
+                    candidate=said("UpgradeBlocked", "PluginMissing", pod="b"),
+                ),
+                {"spec": {"nodeName": "m", "driver": "d"}, "status": said("RestartRequired", pod="c")},
+            ],
+            "pods": [pod("a"), pod("b", ready=False), pod("c", node="m")],
+        },
+        ["UpgradeBlocked", "EmptyPool"],
+    ),
     "old failure beside a live agent": ({"reports": [report(said(), candidate=said("StartFailed", age=41))]}, []),
     "never started": ({"reports": [report({}, candidate=said("StartFailed", age=999))]}, ["StartFailed"]),
     "released agent, alive": ({"node_configs": [HEALTHY], "pods": [pod("a")]}, []),

@@ -146,8 +146,10 @@ class _PluginLoader:
         self.load(settings, removing=changed)
 
     def finish(self) -> PluginSet:
-        """Return the plugins for the settings that were accepted last."""
+        """Return the plugins for the settings that were accepted last. Raises ``StartupRefused``."""
         assert self._loaded_for is not None
+        # Only now, because the NodeConfig may turn a broken part off. Nor may this error select older settings.
+        self.plugins.require_creation(wiring.required_imports())
         _, sections = self._loaded_for
         self._live.kept = KeptSections.of(self.plugins, sections)
         return self.plugins

@@ -28,7 +28,7 @@ from dragoman.settings import Settings
 from dragoman_hookspecs import Context, HostPaths
 
 REQUIRED_IMPORTS = "AGENT_REQUIRED_IMPORTS"
-"""The variable in which the chart names the plugins that the image must have. The settings may still turn them off.
+"""The variable in which the chart names the plugins that must work in the image. The settings may still turn them off.
 
 It is no setting, because an image of the last release refuses an unknown key or ``DRAGOMAN_`` variable.
 """
@@ -88,6 +88,11 @@ class Clients:
         )
 
 
+def required_imports() -> list[str]:
+    """Return the plugins that ``REQUIRED_IMPORTS`` names."""
+    return os.environ.get(REQUIRED_IMPORTS, "").split()
+
+
 def plugin_set(settings: Settings, node: str, with_sections: Sections | None = None) -> PluginSet:
     """Load the installed plugins, by default with the sections of the settings. Raises ``StartupRefused``."""
     base = Context(
@@ -99,18 +104,16 @@ def plugin_set(settings: Settings, node: str, with_sections: Sections | None = N
         host=HostPaths(sys=settings.paths.sys, proc=settings.paths.proc),
     )
 
-    required_imports = os.environ.get(REQUIRED_IMPORTS, "").split()
-
     def timeout(plugin: PluginStatus) -> float:
         # A plugin that misses its timeout is loaded later, but the agent does not start without a required one.
-        is_required = is_named(plugin, [*settings.required_plugins, *required_imports])
+        is_required = is_named(plugin, [*settings.required_plugins, *required_imports()])
         return LONG_TIMEOUT if is_required else overdue.next_timeout()
 
     return load(
         sections=with_sections or Sections.of(settings),
         context=contexts(base),
         required=settings.required_plugins,
-        required_imports=required_imports,
+        required_imports=required_imports(),
         blocked=settings.blocked_plugins,
         timeout=timeout,
         in_use=set(known_managers.load(settings.paths.state_dir).values()),

@@ -2,6 +2,9 @@
 
 from dragoman_kit.reports import ReportedProblem
 
+UPGRADE_BLOCKED = "UpgradeBlocked"
+"""The reason under which both agents of an upgrade report that the new one does not take over."""
+
 
 class BlockingProblem(ReportedProblem, frozen=True):
     """A problem that keeps the agent from being ready.

@@ -51,7 +51,7 @@ MAX_PROBLEMS = 1000
 
 
 class StartupRefused(DragomanError):
-    """A required plugin is missing, or one with ``strict_settings`` has invalid settings."""
+    """A required plugin is missing or broken, or one with ``strict_settings`` has invalid settings."""
 
     def __init__(self, message: str, statuses: Sequence[PluginStatus]) -> None:
         super().__init__(message)
@@ -149,6 +149,23 @@ class PluginSet:
             if is_coming and status.state is not PluginState.DISABLED and self._catalog.is_for_all_claims(descriptor):
                 awaited[section_path(descriptor)] = status
         return awaited
+
+    def require_creation(self, names: Collection[str]) -> None:
+        """Raise ``StartupRefused`` if the code of an enabled node part of these plugins has failed to create it.
+
+        ``names`` are entry points or distributions. A part that is only slow does not count.
+        """
+        refusals = [
+            f"{status} is required, and its part {descriptor.settings_key} is broken: {status.reason}"
+            for status, descriptor in self.refused
+            if is_named(status, names)
+            and not isinstance(descriptor, Controller | Commands)
+            and not self.sections.turns_off(section_path(descriptor))
+            and status.state is PluginState.FAILED
+            and status not in self.loading
+        ]
+        if refusals:
+            raise StartupRefused("start refused: " + "; ".join(refusals), self.statuses)
 
     def may_load_later(self, status: PluginStatus) -> bool:
         """Return whether a plugin in ``refused`` could be created without a change of its settings."""

@@ -70,6 +70,8 @@ class LiveSettings:
         """Why the newest NodeConfig was rejected."""
         self.need_restart: tuple[str, ...] = ()
         """The keys whose new value is accepted but not in force."""
+        self.after_restart: Settings | None = None
+        """The settings with those new values, if a reload has found any."""
 
         self.extension: FragmentExtension | None = None
         self.changing = asyncio.Lock()

@@ -117,3 +117,4 @@ class Reloader:
         waiting = new.settings.need_restart(live.now)
         live.loaded = new.keeping(live.loaded, waiting)
         live.need_restart = tuple(map(json_key, waiting))
+        live.after_restart = new.settings if waiting else None

@@ -4,6 +4,7 @@ During an upgrade a node has two agents, of which only the *active* one serves i
 says whether and in which pool a device is published.
 """
 
+import contextlib
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Protocol
@@ -17,7 +18,7 @@ from dragoman.kubelet.plugin import KubeletPlugin
 from dragoman.ledger.ledger import Ledger
 from dragoman.model.errors import Unavailable
 from dragoman.model.handover import State
-from dragoman.model.problems import BlockingProblem
+from dragoman.model.problems import UPGRADE_BLOCKED, BlockingProblem
 from dragoman.nri.plugin import NriPlugin
 from dragoman.plugins import PluginSet, PluginStatus
 from dragoman.plugins.hooks import Hooks
@@ -27,7 +28,7 @@ from dragoman.reload.live_settings import LiveSettings
 from dragoman.settings.kinds import CLUSTER_CONFIG, NODE_CONFIG, SOURCE_ANNOTATION
 from dragoman.settings.loading import layer_name
 from dragoman.settings.losses import Loss
-from dragoman.status import diagnosis
+from dragoman.status import blocked_in_use, diagnosis
 from dragoman.status.chain import Diagnosis, Pools, diagnose
 from dragoman.status.claim_problems import ClaimProblems
 from dragoman.status.isolation import Isolation
@@ -283,12 +284,7 @@ class Inspector:
             yield ReportedProblem(
                 reason="ControllerSettingsIgnored", message=message, advice="the other settings apply"
             )
-        if live.need_restart:
-            message = f"a restart is needed for {', '.join(live.need_restart)}"
-            advice = "restart the agent"
-            if "driverName" in live.need_restart:
-                advice = "drain the node, then restart the agent"
-            yield ReportedProblem(reason="RestartRequired", message=message, advice=advice)
+        yield from self._restart_problems()
 
         if error := self.publisher.state.error:
             advice = "check the API server and the agent's permissions"
@@ -297,6 +293,22 @@ class Inspector:
 
         yield from (problem for problem in self.reported.current() if not isinstance(problem, BlockingProblem))
         yield from self.polled_problems()
+
+    def _restart_problems(self) -> list[ReportedProblem]:
+        """Return that settings wait for a restart, or else why a restart would do harm."""
+        live = self.live
+        # While an upgrade waits, its own problems say what to do. A restart would bypass the new agent's checks.
+        if not live.need_restart or any(problem.reason == UPGRADE_BLOCKED for problem in self.reported.current()):
+            return []
+
+        with contextlib.suppress(Unavailable):  # A passive agent has no ledger.
+            after_restart = live.after_restart or live.now
+            if in_use := list(blocked_in_use.problems(self.plugin_set.statuses, self.ledger, after_restart)):
+                return in_use
+
+        message = f"a restart is needed for {', '.join(live.need_restart)}"
+        advice = "drain the node, then restart the agent" if "driverName" in live.need_restart else "restart the agent"
+        return [ReportedProblem(reason="RestartRequired", message=message, advice=advice)]
 
 
 def _readiness_problem(reason: str, message: str, advice: str = "") -> ReportedProblem:

@@ -77,6 +77,11 @@ def network_name(row: AllocationRow) -> str:
     return row.network_name or text_at(row.parameters, "reportAs", "name")
 
 
+def pod_names(row: AllocationRow, attachment: AttachmentRow | None) -> tuple[str, ...]:
+    """Return the name of the pod that has the device, or else of those for which its claim is reserved."""
+    return (attachment.pod_name,) if attachment else tuple(consumer.name for consumer in row.reserved_for)
+
+
 def _parent(device: Device) -> str:
     return titles.parent(lambda key: str(device.attributes.get(key) or ""))
 
@@ -137,7 +142,7 @@ def _allocation(
         addresses=tuple(attachment.attached.ips if attachment and attachment.attached else assigned),
         claim=row.claim.path,
         uid=row.claim.uid,
-        pods=(attachment.pod_name,) if attachment else tuple(consumer.name for consumer in row.reserved_for),
+        pods=pod_names(row, attachment),
         pod_uids=(attachment.pod_uid,) if attachment else tuple(consumer.uid for consumer in row.reserved_for),
         request=row.key.request,
         device=row.key.device,

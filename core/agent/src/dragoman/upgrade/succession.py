@@ -16,7 +16,9 @@ from dragoman.control.client import Connection
 from dragoman.control.messages import RemoteError
 from dragoman.control.server import Call, Handler, Peer
 from dragoman.model.errors import Unavailable
-from dragoman.upgrade.baseline import BLOCKED, Baseline, KnownPlugin
+from dragoman.model.problems import UPGRADE_BLOCKED
+from dragoman.status.blocked_in_use import holders_of
+from dragoman.upgrade.baseline import Baseline, KnownPlugin
 from dragoman.upgrade.namespace_check import NamespaceCheck
 from dragoman_hookspecs import Netns
 from dragoman_kit.reports import ReportedProblem
@@ -68,6 +70,12 @@ class _Device(msgspec.Struct, frozen=True):
     published: bool = True
 
 
+class _Allocation(msgspec.Struct, frozen=True):
+    manager: str
+    claim: str = ""
+    pods: tuple[str, ...] = ()
+
+
 @dataclass(frozen=True, slots=True)
 class Predecessor:
     """A connection to the old agent, which outlasts the handover. Every method raises ``Unavailable``."""
@@ -85,7 +93,9 @@ class Predecessor:
         if status.state != "active":
             raise Unavailable(f"the other agent is {status.state}")
 
-        allocated = await self._ask("allocations", tuple[_Device, ...], default=())
+        holding: dict[str, set[str]] = {}
+        for allocation in await self._ask("allocations", tuple[_Allocation, ...], default=()):
+            holding.setdefault(allocation.manager, set()).update(holders_of(allocation.claim, allocation.pods))
         devices = await self._ask("devices", tuple[_Device, ...], default=())
 
         # Some problems show only in other fields of the status.
@@ -109,7 +119,7 @@ class Predecessor:
             paths=(await self._ask("settings", _Settings, default=_Settings())).values.paths,
             plugins=await self._ask("plugins", tuple[KnownPlugin, ...], default=()),
             offering=frozenset(device.manager for device in devices if device.published),
-            holding=frozenset(device.manager for device in allocated),
+            holding=holding,
         )
 
     async def pod_namespaces(self) -> list[Netns]:
@@ -151,7 +161,7 @@ def handlers(report: Callable[[Sequence[ReportedProblem]], None]) -> Mapping[str
 
     async def successor(call: Call) -> object:
         texts = msgspec.convert(call.params.get("problems"), list[str])
-        report([ReportedProblem(reason=BLOCKED, message=text) for text in texts])
+        report([ReportedProblem(reason=UPGRADE_BLOCKED, message=text) for text in texts])
         if call.peer not in watches:
             watches[call.peer] = asyncio.ensure_future(clear_when_lost(call.peer))
         return {}

@@ -29,13 +29,13 @@ from dragoman.kube.client.rest import KubeClient
 from dragoman.kubelet.sockets import is_listening
 from dragoman.linux.links import HostLinks
 from dragoman.model.errors import Refused, Unavailable
-from dragoman.model.problems import BlockingProblem
+from dragoman.model.problems import UPGRADE_BLOCKED, BlockingProblem
 from dragoman.plugins.from_images import image_distributions
 from dragoman.settings.paths import control_socket
 from dragoman.status.inspector import Inspector
 from dragoman.upgrade import baseline
 from dragoman.upgrade.attempts import Attempts, FailedAttempt
-from dragoman.upgrade.baseline import BLOCKED, FIX_OR_ROLL_BACK, Baseline, KnownPlugin
+from dragoman.upgrade.baseline import FIX_OR_ROLL_BACK, Baseline, KnownPlugin
 from dragoman.upgrade.candidate import CandidateChecks, moved_paths
 from dragoman.upgrade.coordinator import Handover, OldAgent
 from dragoman.upgrade.namespace_check import CheckedLockRequest, NamespaceMismatch
@@ -164,7 +164,7 @@ class Takeover:
         own_problems = [
             *self._pause_problems(failure),
             *self._settings_problems(),
-            *baseline.lost_plugins(old, self._plugins()),
+            *baseline.lost_plugins(old, self._plugins(), self._live.now),
             *baseline.broken_images(old, self._plugins(), image_distributions()),
             *await self._checks.problems(old),
         ]
@@ -322,7 +322,7 @@ class Takeover:
             is_about_namespaces = problem.reason in {"NetnsNotVisible", _NAMESPACES}
             key = (problem.reason, "" if is_about_namespaces else problem.message)
             message = f"the new agent cannot replace the old one: {problem.message}"
-            blocking = BlockingProblem(reason=BLOCKED, message=message, advice=problem.advice)
+            blocking = BlockingProblem(reason=UPGRADE_BLOCKED, message=message, advice=problem.advice)
             shown[key] = self._shown.get(key, blocking)
 
         if shown != self._shown:
@@ -337,6 +337,6 @@ class Takeover:
 
 
 def _is_serious(problem: ReportedProblem) -> bool:
-    if problem.reason == BLOCKED:
+    if problem.reason == UPGRADE_BLOCKED:
         return False  # reported by the takeover itself
     return isinstance(problem, BlockingProblem) or problem.reason == "PublishFailed"

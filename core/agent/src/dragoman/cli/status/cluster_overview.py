@@ -20,6 +20,7 @@ from dragoman.cli import cluster_devices
 from dragoman.cli.cluster_objects import ClusterObjects, decode
 from dragoman.cli.status.down_nodes import DownNodes
 from dragoman.model.claims.claim import Claim
+from dragoman.model.problems import UPGRADE_BLOCKED
 from dragoman.settings.spelling import suggestion
 from dragoman.status.api_objects import Config, Lease, Pod, condition
 from dragoman.status.usage import pool_usage
@@ -61,7 +62,7 @@ def overview(found: ClusterObjects, driver: str) -> ClusterOverview:
     of_nodes = _node_problems(running, found, pods)
     problems = [
         *down.problems(),
-        *_pod_problems(down.pods_elsewhere()),
+        *_pod_problems(down.pods_elsewhere(), running),
         *_controller_problems(found, pods, down),
         *_config_problems(configs),
         *_merged(of_nodes),
@@ -104,7 +105,7 @@ def node_overview(found: ClusterObjects, driver: str, name: str) -> OneNodeOverv
     problems = (
         *([_forbidden(found)] if found.unreadable else []),
         *down.problems(),
-        *_pod_problems(down.pods_elsewhere()),
+        *_pod_problems(down.pods_elsewhere(), running),
         *_merged(own_problems),
         *_claim_problems(down.claims_elsewhere(claims, driver), driver, own_problems),
     )
@@ -190,7 +191,16 @@ def _node_problems(nodes: Mapping[str, _Node], objects: ClusterObjects, pods: Se
             continue
         down = _agent_down(node, objects, runs_in_pods=runs_in_pods)
         of_candidate = _candidate_problems(node, objects, alone=bool(down) or not node.active)
-        problems[name] = [*of_candidate, *_of_node(node, down)]
+        of_active = list(_of_node(node, down))
+        if not down and (blockers := [problem for problem in of_candidate if problem.reason == UPGRADE_BLOCKED]):
+            # The active agent repeats these. The candidate's other problems affect no pod while it waits.
+            of_candidate = blockers
+            of_active = [problem for problem in of_active if problem.reason != UPGRADE_BLOCKED]
+        problems[name] = [*of_candidate, *of_active]
+
+    # While a rollout is stopped, restarting an agent would put the refused one in its place, on any node.
+    if any(problem.reason == UPGRADE_BLOCKED for found in problems.values() for problem in found):
+        return {name: [each for each in found if each.reason != "RestartRequired"] for name, found in problems.items()}
     return problems
 
 
@@ -297,11 +307,18 @@ def _candidate_problems(node: _Node, objects: ClusterObjects, *, alone: bool) ->
     return candidate.problems if alone or not candidate.has_expired(objects.read_at) else ()
 
 
-def _pod_problems(pods: Sequence[Pod]) -> Iterator[ReportedProblem]:
+def _pod_problems(pods: Sequence[Pod], nodes: Mapping[str, _Node]) -> Iterator[ReportedProblem]:
+    """Yield a problem for the pods that are not ready, except for new agents that report why they wait."""
+    candidates = (node.report.candidate for node in nodes.values() if node.report)
+    waiting = {
+        candidate.pod_uid
+        for candidate in candidates
+        if candidate and any(problem.reason == UPGRADE_BLOCKED for problem in candidate.problems)
+    }
     unready = [
         f"{pod.metadata.path} on {pod.spec.node_name or 'no node'}"
         for pod in pods
-        if not (pod.ready or pod.metadata.deletion_timestamp or pod.uninstalls)
+        if not (pod.ready or pod.metadata.deletion_timestamp or pod.uninstalls or pod.metadata.uid in waiting)
     ]
     if unready:
         advice = "kubectl describe pod shows the answer of the readiness probe"
