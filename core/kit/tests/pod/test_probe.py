@@ -111,6 +111,18 @@ def test_a_link_that_tries_one_address_after_another_stays_below_the_limit_of_ar
     assert arp_peak(requests) < 15
 
 
+@pytest.mark.variation
+def test_a_link_with_four_addresses_behind_a_proxy_announces_them_later(attach):
+    ip("route add local 192.0.2.0/24 dev lo")
+    with neighbour("switch") as requests:
+        attach(*(f"192.0.2.{host}/24" for host in range(10, 14)))
+        deadline = time.monotonic() + 60
+        while sum(not request.is_probe for request in requests) < 4:
+            assert time.monotonic() < deadline
+            time.sleep(0.05)
+    assert arp_peak(requests) < 15
+
+
 def test_a_link_with_seven_addresses_stays_below_that_limit(attach):
     addresses = [f"192.0.2.{host}/24" for host in range(10, 17)]
     with neighbour("switch") as requests:

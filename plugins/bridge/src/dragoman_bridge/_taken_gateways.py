@@ -23,6 +23,8 @@ _FRESH_SECONDS = 10.0
 """How long an answer serves further pods, since switches limit the rate of ARP."""
 _SILENT_PROBES = 3
 """How many probes in a row must go unanswered before an address that was taken counts as free."""
+_PAUSE_SECONDS = 1.0
+"""Between those probes, since switches limit the rate of ARP."""
 
 
 class GatewayProbe:
@@ -50,7 +52,9 @@ class GatewayProbe:
             if not link.carrier or _uplinks.outage(bridge, host_links(netlink)):
                 return known
 
-            for _ in range(_SILENT_PROBES if known else 1):
+            for number in range(_SILENT_PROBES if known else 1):
+                if number:
+                    time.sleep(_PAUSE_SECONDS)
                 try:
                     holders = conflicts_on_host(link, missing)
                 except PermissionError as error:

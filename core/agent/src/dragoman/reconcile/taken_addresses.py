@@ -121,7 +121,7 @@ class TakenAddresses:
 
     async def _follow_source(self, row: AllocationRow) -> AllocationRow:
         """Return the row with the addresses that its provider assigns now, as after a fixed one was corrected."""
-        if not (row.addresses and self._context.hooks.addresses.replaces_taken(self._context.record(row))):
+        if row.addresses is None:
             return row
         try:
             return await self._assign(row, taken={})
@@ -143,8 +143,6 @@ class TakenAddresses:
             raise self._wait(progress, f"{waits}; or ask for another")
 
         waits += f"; to get another, change its fixed address, or exclude it from {_source(row)} and recreate the pod"
-        if not context.hooks.addresses.replaces_taken(context.record(row)):
-            raise self._wait(progress, waits)
         try:
             replaced = await self._assign(row, taken)
         except DragomanError as error:

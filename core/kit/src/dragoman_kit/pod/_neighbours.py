@@ -195,13 +195,15 @@ def announce(target: Netns, link: LinkInfo, addresses: Sequence[str], *, router:
                 socket.send(_icmp(ip, _ALL_NODES, _ADVERTISEMENT, body), _group_mac(_ALL_NODES))
 
 
-def announce_on_carrier(target: Netns, index: int, addresses: Sequence[str], *, router: bool = False) -> None:
-    """Announce in the background once the link in ``target`` has carrier, which takes hardware some seconds."""
+def announce_on_carrier(
+    target: Netns, index: int, addresses: Sequence[str], *, router: bool = False, delay: float = 0.0
+) -> None:
+    """Announce in the background, ``delay`` seconds after the link in ``target`` has carrier."""
 
     def run() -> None:
         with contextlib.suppress(OSError):  # The pod may end meanwhile.
             if link := wait_for_carrier(target, index):
-                time.sleep(_POLL_SECONDS)  # The kernel starts the link's queues just after it reports carrier.
+                time.sleep(delay + _POLL_SECONDS)  # The kernel starts the link's queues just after it reports carrier.
                 announce(target, link, addresses, router=router)
 
     threading.Thread(target=run, name="announce", daemon=True).start()

@@ -34,7 +34,7 @@ from dragoman_kit.host import _lifetimes, tags
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure, _ebpf, step, sysctl
 from dragoman_kit.netlink._link_snapshot import LinkSnapshot
 from dragoman_kit.netlink._linkinfo import OFFLOAD_SIZES
-from dragoman_kit.pod import _conflicts, _inherited, _neighbours, _shaping, _source_selection
+from dragoman_kit.pod import _conflicts, _inherited, _neighbours, _probe_history, _shaping, _source_selection
 from dragoman_kit.pod._dhcp.lease_file import LeasedLink
 from dragoman_kit.pod._dhcp.leases import Leases
 from dragoman_kit.pod._routing import changes, cluster, confinement, link_tables, numbers, owners, remote, subnets
@@ -470,8 +470,8 @@ class PodLink:
         """Announce the addresses to the neighbours in the two cases in which the kernel has not done so.
 
         The kernel announces only at the moment when the link comes up. First case: the addresses were added later,
-        after a conflict probe, and are announced at once. Second case: hardware (a link without a ``kind``) has no
-        carrier yet at that moment, so its addresses are announced once it has carrier.
+        after a conflict probe, and are announced as soon as the limit on ARP allows. Second case: hardware (a link
+        without a ``kind``) has no carrier yet at that moment, so its addresses are announced once it has carrier.
         """
         is_hardware = self.link.kind is None
         if not (was_probed or is_hardware) or not _neighbours.is_ethernet(self.link):
@@ -482,11 +482,12 @@ class PodLink:
         notify = {socket.AF_INET: ipv4.get("arp_notify"), socket.AF_INET6: ipv6.get("ndisc_notify")}
         ips = [entry["local"] for entry in addresses if notify[entry["family"]] != "0"]
         router = self.parameters.forwarding or ipv6.get("forwarding", "0") != "0"
-        if was_probed and (self.netlink.link_at(self.link.index) or self.link).carrier:
+        delay = _probe_history.of(self.snapshot["identity"]).delay_for(sum(":" not in ip for ip in ips))
+        if was_probed and not delay and (self.netlink.link_at(self.link.index) or self.link).carrier:
             with contextlib.suppress(PermissionError):  # An agent without CAP_NET_RAW has logged that it cannot probe.
                 _neighbours.announce(self.target, self.link, ips, router=router)
         elif ips:
-            _neighbours.announce_on_carrier(self.target, self.link.index, ips, router=router)
+            _neighbours.announce_on_carrier(self.target, self.link.index, ips, router=router, delay=delay)
 
 
 def _of_ipv6(entries: Sequence[Entry]) -> list[Entry]:

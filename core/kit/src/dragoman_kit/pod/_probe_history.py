@@ -43,6 +43,10 @@ class ProbeHistory:
         since = time.monotonic() - _WINDOW_SECONDS
         return ARP_LIMIT - sum(sent_at > since for sent_at in self._sent_at)
 
+    def delay_for(self, packets: int) -> float:
+        """Return the seconds that the link must wait before it sends so many ARP packets."""
+        return 0.0 if self.arp_left() >= min(packets, ARP_LIMIT) else _WINDOW_SECONDS
+
 
 _lock = threading.Lock()
 _histories: dict[str, ProbeHistory] = {}

@@ -141,12 +141,6 @@ class AddressHooks:
         """Return whether the provider of this type is loaded."""
         return type_ in self._providers()
 
-    def replaces_taken(self, record: Record) -> bool:
-        """Return whether the device's provider can replace addresses that other machines use."""
-        calls = self._providers().get(_lease(record).provider)
-        descriptor = calls.plugin.descriptor if calls else None
-        return isinstance(descriptor, AddressProvider) and descriptor.replaces_taken
-
     async def check(self, allocation: Allocation, request: CheckAddresses) -> None:
         """Let each provider refuse a device's static addresses. Raises ``DragomanError``."""
         for calls in self._providers().values():
