@@ -33,7 +33,7 @@ NO_WARNINGS = {
     "NoHandover PluginFailing PluginLost SettingsRefused StateDirChanged",
     "events of the type Normal": "AddressesProbed DeviceRecovered NetworkAttached NetworkReady ProblemResolved",
     "only in the facts of another problem": "LinkDeleted LinkDown NoCarrier NoParent NoPool NotYetStable "
-    "NoEntryAttribute "
+    "EntryConflict NoEntryAttribute "
     "HostUsesLink KernelUnsupported LinkUnusable PfNotProvisioned RdmaPortInactive TooFewQueues VfLost VfUnavailable",
     "a Network's condition, shown as NetworkNotReady": "AddressesRefused FeatureGateOff MtuTooLarge NameTaken "
     "ManagerMissing NotOffered",

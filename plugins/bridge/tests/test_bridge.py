@@ -124,7 +124,8 @@ def test_a_port_has_no_option_that_its_claim_did_not_ask_for(host, tmp_path):
     record = bench.prepare(claim(bench, common={"mac": "02:00:00:00:00:07"}))
     options = port_of(record)["linkinfo"]["info_slave_data"]
     assert (options["hairpin"], options["isolated"], ip("link show br0")[0]["promiscuity"]) == (False, False, 0)
-    assert ip(f"link show {record.prepared.target.name}")[0]["address"] == "02:00:00:00:00:07"
+    with netns.pod() as pod:
+        assert bench.attach(record, pod.netns).attached.mac == "02:00:00:00:00:07"
     assert bench.verify(record)[0].drift == ()
 
 

@@ -137,7 +137,9 @@ def test_a_page_of_zeros_is_found(filled: Path) -> None:
         for path in filled.iterdir():
             path.unlink()
         (filled / "ledger.db").write_bytes(whole[: page * 4096] + bytes(4096) + whole[(page + 1) * 4096 :])
-        assert outcome(filled) == (True, [])
+        rebuilt, claims = outcome(filled)
+        assert rebuilt
+        assert len(claims) in (0, len(CLAIMS) - 1)  # A page may hold only the end of one long row.
 
 
 def test_a_rebuild_is_reported_at_every_start_until_it_is_finished(filled: Path) -> None:
