@@ -106,11 +106,16 @@ def render() -> str:
     del hints["own"]  # this field of ``Parameters`` holds a manager's own parameters, and is not a key itself
 
     checks = {key: check(key_hints, path=key, value=f'p["{key}"]') for key, key_hints in hints.items()}
-    checks[link_plugins.KEY] = link_plugins_check(plugin for plugin in plugins if isinstance(plugin, LinkPlugin))
+    checks[link_plugins.KEY] = link_plugins_check(nameable_link_plugins(plugins))
     content: dict[str, JsonObject] = {key: {"condition": cel, "expected": text} for key, (cel, text) in checks.items()}
     for key in binding.names(*own):  # A class must not leave these empty.
         content[key]["binding"] = True
     return "# Written by tools/admission.py. Do not edit.\n" + yaml.safe_dump(content, width=110)
+
+
+def nameable_link_plugins(plugins: Iterable[Descriptor]) -> list[LinkPlugin]:
+    """Return the link plugins that the parameter ``linkPlugins`` may name."""
+    return [plugin for plugin in plugins if isinstance(plugin, LinkPlugin) and not plugin.drops_closed_vlans]
 
 
 def link_plugins_check(plugins: Iterable[LinkPlugin]) -> Check:

@@ -21,7 +21,7 @@ from cel_mistakes import NONE, Place, fields, joined, mistakes, unknown_keys, wh
 from dragoman.model.claims import link_plugins
 from dragoman.model.claims.policy import Policy
 from dragoman.standard.managers import NOT_MISSPELLINGS
-from dragoman_hookspecs import DeviceManager, JsonObject, LinkPlugin, Parameters, rules
+from dragoman_hookspecs import DeviceManager, JsonObject, Parameters, rules
 from dragoman_kit import namespace_access, schema
 from dragoman_kit.pools.spec import PoolSpec
 from dragoman_network.spec import ENTRY_LISTS, MAX_ITEMS, SHORT_FORMS, TYPES, NetworkSpec
@@ -246,7 +246,7 @@ def _passed_through() -> Iterator[tuple[str, str]]:
     yield from (("selectors", found) for found in _by_type(of_selectors))
     yield "addressPool", _object(schema.field_types(PoolSpec), pool, SHORT_FORMS["addressPool"])
     yield "allowed", mistakes(schema.field_types(Policy)["allowed"], allowed)
-    of_links = {each.type: each.parameters or Any for each in plugins if isinstance(each, LinkPlugin)}
+    of_links = {each.type: each.parameters or Any for each in admission.nameable_link_plugins(plugins)}
     yield from (("parameters", found) for found in _parameters(standard, of_links))
 
 

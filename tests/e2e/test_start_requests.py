@@ -20,7 +20,7 @@ from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests.e2e.harness import UPLINK
 from tests.e2e.setups import multus
 from tests.objects.addresses import address_pool
-from tests.policy import sites
+from tests.policy import sites, vlan_tags
 
 pytestmark = pytest.mark.variation
 
@@ -47,6 +47,8 @@ WAITS_FOR = {
     "pool with groups": CLAIM | FIRST_ADDRESS_OF_POOL | {("get", "nodes"): 1},  # In which group is the node?
     "CNI plugin": CLAIM,
     "policy for another Network": CLAIM | OTHER_NETWORK_OF_POLICY,
+    "parent with a closed VLAN": CLAIM | {("list", "pods"): 1},  # May it send tags? That waits half a second at most.
+    "parent beside one with a closed VLAN": CLAIM,
     "annotation": CLAIM | FIRST_ADDRESS_OF_POOL | WHEREABOUTS_RANGE | NETWORK_STATUS,
 }
 """For the first such pod on a node: how many requests of each verb and resource."""
@@ -57,7 +59,7 @@ REQUEST_TIMEOUT = 10.0
 IPAM_PLUGIN = """#!/bin/sh\ncat >/dev/null\necho '{"ips": [{"address": "192.0.2.9/24"}]}'\n"""
 
 
-def manifests(kind):  # noqa: PLR0911 - one for each row of the table
+def manifests(kind):  # noqa: C901, PLR0911 - one for each row of the table
     """Return the objects of a network, and last the pod ``web`` that uses it."""
     match kind:
         case "no claim":
@@ -89,6 +91,9 @@ def manifests(kind):  # noqa: PLR0911 - one for each row of the table
             deny = sites.policy("deny", {"podSelector": {}})
             deny["metadata"]["annotations"] = {"dragoman.dev/policy-for-class": "wan"}
             return [*generated, objects.device_class("wan", "false"), deny, *with_claim({}, "lan")]
+        case "parent with a closed VLAN" | "parent beside one with a closed VLAN":
+            red = vlan_tags.closed_network("red", "eth9" if "beside" in kind else UPLINK, type="macvlan")
+            return [*red, *vlan_tags.open_network("lan", type="macvlan", parent=UPLINK), *with_claim({}, "lan")]
         case "annotation":
             plugin = {"type": "macvlan", "master": UPLINK, "ipam": {"type": "whereabouts", "range": "192.0.2.0/24"}}
             written = [Manifest("file", body) for body in (multus.definition("web", plugin), multus.pod("web"))]

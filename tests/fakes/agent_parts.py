@@ -1,20 +1,27 @@
 """The rest of an agent, for an engine that runs alone."""
 
+import asyncio
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 
 from dragoman.model.allocations.plan import Known
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.claims.claim import Claim
+from dragoman.model.claims.closed_vlans import ClosedVlans
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.reconcile.agent_parts import AgentParts
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.namespace_access import NamespaceAccess
 
 
 class IdleAgent:
-    """Plays all parts of an agent that the engine calls. It makes nothing wait, and remembers nothing."""
+    """Plays all parts of an agent that the engine calls. By default it makes nothing wait, and closes nothing."""
 
     def __init__(self, find: Callable[[str], Known | None]) -> None:
         self._find = find
+        self.closed_networks: dict[str, NamespaceAccess] = {}
+        self.closed: ClosedVlans = {}
+        self.has_records = asyncio.Event()
+        self.has_records.set()
 
     def parts(self, wants_single_spec: Callable[[], bool] = lambda: False) -> AgentParts:
         return AgentParts(
@@ -23,6 +30,7 @@ class IdleAgent:
             continuity=self,
             ledger_check=self,
             cluster_networks=self,
+            networks=self,
             runtime=self,
             pod_reports=self,
             listener=self,
@@ -37,6 +45,13 @@ class IdleAgent:
 
     async def complete(self, parameters: JsonObject) -> JsonObject:
         return parameters
+
+    async def access(self, network: str) -> NamespaceAccess | None:
+        await self.has_records.wait()
+        return self.closed_networks.get(network)
+
+    def closed_vlans(self) -> ClosedVlans:
+        return self.closed
 
     async def discover(self) -> list[str]:
         return []

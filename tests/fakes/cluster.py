@@ -28,6 +28,8 @@ class MemoryClaims:
         self.away = False
         self.unreadable: set[str] = set()
         self.drivers: set[str] = set()
+        self.labels: dict[str, str] = {}
+        self.tagging: set[str] = set()
 
     def put(self, claim: Claim) -> None:
         """Create or replace a claim."""
@@ -54,8 +56,10 @@ class MemoryClaims:
         return name in self.drivers
 
     async def namespace_labels(self, name: str) -> dict[str, str]:
-        """Return no labels."""
-        return {}
+        """Return ``labels``, for any namespace."""
+        if self.away:
+            raise Unavailable(f"namespace {name} cannot be read: the API server does not answer")
+        return self.labels
 
     async def of_node(self) -> NodeClaimsRead:
         """Read all claims: all of them are of pods of this node."""
@@ -74,6 +78,11 @@ class MemoryClaims:
     async def may_route(self, ref: PodRef) -> MayRoute:
         """Allow nothing: these pods have no spec."""
         return MayRoute()
+
+    async def may_tag(self, ref: PodRef) -> bool:
+        """Return whether the pod is in ``tagging``."""
+        await self.of_pod(ref)
+        return ref.name in self.tagging
 
     async def watch_pods(self) -> None:
         """Return at once: ``of_pod`` needs no watch."""

@@ -60,7 +60,9 @@ class FakeNode:
         self.returned: list[AllocationRow] = []
         self.lost: Mapping[str, str] = {}
         self.resyncs: list[float] = []
-        self.agent = _RecordingAgent(self)
+        self.agent: _RecordingAgent = _RecordingAgent(self)
+        if former:
+            self.agent.closed_networks, self.agent.closed = former.agent.closed_networks, former.agent.closed
         self.hooks.links = self.links
         self.status_queue = StatusQueue(self.status, self.clock)
         self.context = EngineContext(

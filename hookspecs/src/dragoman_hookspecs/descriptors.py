@@ -201,6 +201,9 @@ class LinkPlugin(Descriptor):
     describes: Callable[[Record], bool] | None = None
     """A quick, pure function that returns whether ``describe_claim`` may have something to add for a device. The hook
     is skipped for a claim that has no such device and does not name the plugin."""
+    drops_closed_vlans: bool = False
+    """Whether the plugin enforces ``AttachLink.closed_vlans``. Core then calls ``before_attach`` for each link that has
+    such VLANs, and again when they change. The link may be in its pod. No pod waits if that call fails."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

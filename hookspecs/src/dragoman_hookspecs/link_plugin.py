@@ -267,6 +267,8 @@ class AttachLink:
     the pod may be running, so a plugin should do what it can instead of refusing the link."""
     emit_event: Callable[[PodEvent], None] = lambda _: None
     """Adds an event for the pod, which core writes if the hook succeeds. In ``plan_link`` it does nothing."""
+    closed_vlans: Sequence[int] = ()
+    """For a plugin with ``drops_closed_vlans``: the VLANs of closed Networks whose tags the pod must not send."""
     routed: tuple[str, ...] = ()
     """In ``plan_link`` of a router's forwarding link: the subnets and route destinations of its other such links. A
     router is a pod to which a Network's item of ``fixed`` gives ``forwarding``."""

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.cluster.harness.programs import build
+from tests.cluster.harness.programs import agent_image, build
 from tests.cluster.sriov.site import tools_pod
 
 pytestmark = [
@@ -12,6 +12,17 @@ pytestmark = [
 
 RED, GREEN, SHARED, WHOLE = 30, 31, 32, 33
 """VLANs. Each has the subnet ``198.18.VLAN.0/24``."""
+_SEND_TAGS = """
+import socket, sys
+sender = socket.socket(socket.AF_PACKET, socket.SOCK_RAW)
+sender.bind((sys.argv[1], 0))
+for vlan in map(int, sys.argv[2:]):
+    for _ in range(20):
+        try:
+            sender.send(bytes([255] * 6) + sender.getsockname()[4] + bytes([0x81, 0, 0, vlan, 0x88, 0xB5]) + bytes(60))
+        except OSError:
+            print("dropped", vlan)
+"""
 
 
 def router(vlan):
@@ -20,6 +31,10 @@ def router(vlan):
 
 def network(name, vlan, **spec):
     spec |= {"vlan": vlan, "ranges": [f"198.18.{vlan}.0/24"], "gateways": [router(vlan)]}
+    return manifest(name, **spec)
+
+
+def manifest(name, **spec):
     return {"apiVersion": "dragoman.dev/v1alpha1", "kind": "Network", "metadata": {"name": name}, "spec": spec}
 
 
@@ -114,3 +129,33 @@ def test_vlan_networks_that_share_a_device_carry_packets_and_stay_apart(site):
     site.ping("green-1", second["green"])
     for pod, other in (("red-1", second["green"]), ("green-1", second["red"]), ("green-1", router(RED))):
         assert site.sh(pod, f"ping -c 3 -W 2 {other} >/dev/null && echo reached || echo apart").strip() == "apart"
+
+
+def test_the_pods_of_untagged_networks_send_no_frame_into_the_vlan_of_a_closed_network(site):
+    def received(vlan):
+        return int(site.on_host(f"cat /sys/class/net/router{vlan}/statistics/rx_packets"))
+
+    site.apply_networks(
+        network("red", RED, type="macvlan", parent="virt1", namespaces=["red"]),
+        manifest("red-vfs", type="sriov", parent="pf0", vfCount=4, vlan=RED, namespaces=["red"]),
+        manifest("lan", type="macvlan", parent="virt1"),
+        manifest("vfs", type="sriov", parent="pf0"),
+    )
+    for vlan in (RED, GREEN):
+        add_router(site, "virt0", vlan)
+    # The agent's image has Python. The runtime's default capabilities include NET_RAW.
+    pod = joined("tenant", "lan", "vfs")
+    pod["spec"]["containers"][0]["image"] = f"{agent_image.REPOSITORY}:{agent_image.STANDARD}"
+    site.apply(pod)
+    site.running("tenant")
+
+    for link in ("lan", "vfs"):
+        before = received(GREEN)
+
+        def has_other_tag_arrived(link=link, before=before):
+            """Send until the link has carrier. The other VLAN's frames come last, so the closed one's are through."""
+            output = site.sh("tenant", f"python -c '{_SEND_TAGS}' {link} {RED} {GREEN}")
+            return output.count(f"dropped {RED}") == 20 and received(GREEN) >= before + 20
+
+        site.until(has_other_tag_arrived, f"the frames of {link} arrive in the open VLAN")
+        assert received(RED) == 0

@@ -5,7 +5,7 @@
 
 1. A pod gets one version. One that was placed before an edit gets the old or the new, or is told to be recreated.
 2. An edit applies whole, or not at all. No pod is placed on a Network that has never had a valid version.
-3. A removed namespace starts no further pod, whatever becomes of the rest of the edit.
+3. A removed namespace starts no further pod, whatever becomes of the rest of the edit, and also through a named claim.
 4. What is in force wins, in ranges and in links. Written versions without a conflict all apply.
 5. An old fragment lasts as long as a pod has its device.
 6. A renamed Network takes over its range at once, without the addresses of running pods.

@@ -26,6 +26,9 @@ class Checker:
         self._numbers = itertools.count()
         self._running = []
         self._waiting = None
+        self._claim_dice = random.Random(f"claims {history.seed}")
+        self._holder = None
+        """The running pod that has a named claim during this step. The claim has the pod's name."""
         self._before = []
         """The history's outcomes before its step."""
         self._was_in_conflict = False
@@ -33,12 +36,16 @@ class Checker:
         """The address that each Network's replica must get again."""
 
     async def before_step(self):
-        """Place a pod that is prepared only after the step."""
+        """Start a pod with a named claim, and place a pod that is prepared only after the step."""
         history = self.history
         self._before, self._was_in_conflict = history.outcomes, history.is_in_conflict
         # A whole NIC has room for one pod, and the check needs that.
         names = [name for name in history.written if name != history.loser and self._namespaces(name)]
         names = [name for name in names if not history.versions(name)[0].is_whole_nic]
+        # The opening episodes edit the first Network, and mostly remove the last namespace.
+        is_opening = history.log.count("step") == 1
+        if names and not history.is_in_conflict and (is_opening or self._claim_dice.random() < 0.4):
+            await self._start_holder(names[0] if is_opening else self._claim_dice.choice(names))
         if names and self._dice.random() < 0.6:
             name = self._dice.choice(names)
             self._waiting = self._create(self._pod_name(), self._namespaces(name)[0], name)
@@ -52,6 +59,7 @@ class Checker:
         if self._waiting:
             await self._check_waiting_pod(self._waiting)
             self._waiting = None
+        await self._check_named_claim()
         await self._check_reservations()
         for name in self.history.written:
             # Pods are the cost of this test, so none is spent on a Network that the step has not concerned.
@@ -106,6 +114,50 @@ class Checker:
         if self._pods.is_running(pod):
             self._check_started(pod)
         await self._end(pod)
+
+    async def _start_holder(self, network):
+        name = self._pod_name()
+        pod = self._pods.create_with_claim(name, self._namespaces(network)[-1], network, name)
+        self.history.log.append(f"try {pod.namespace}/{name} on {network} with a named claim")
+        await self._pods.tried(pod)
+        if self._pods.is_running(pod):
+            self._check_started(pod)
+            self._holder = pod
+        else:
+            await self._end(pod)
+
+    async def _check_named_claim(self):
+        """Replace the claim's pod as a rolling update does, until the new pod fares as the Network's access says."""
+        holder, self._holder = self._holder, None
+        if holder is None:
+            return
+        history, claim, network, namespace = self.history, holder.name, holder.network, holder.namespace
+        is_removed = network in history.written and namespace not in history.written[network].allowed
+        has_access = network not in history.written or namespace in self._namespaces(network)
+        is_edited = history.versions(network) != self._versions_before(network)
+
+        for is_last in attempts() if is_removed or (has_access and is_edited) else ():
+            pod = self._pods.create_with_claim(self._pod_name(), namespace, network, claim)
+            history.log.append(f"pass the claim {claim} to {pod.name}")
+            await self._pods.tried(pod)
+            await self._end(holder)
+
+            def error(pod=pod):
+                told = self._pods.refusal(pod)
+                is_decided = self._pods.is_running(pod) or (is_removed and "may not use" in told)
+                return not is_decided and f"rule 1: {pod.name} waits for its named claim, and is told {told!r}"
+
+            await _eventually(error)
+            link, holder = holder.link, pod
+            if not self._pods.is_running(pod):
+                break
+            pod.link = self._pods.link(pod)
+            assert pod.link == link, f"rule 1: the claim {claim} had {link}, and has {pod.link}"
+            if not is_removed:
+                break
+            assert not is_last, f"rule 3: {namespace}/{pod.name} gets {link} through a named claim"
+            await asyncio.sleep(1)
+        await self._end(holder)
 
     async def _check_reservations(self):
         for name, address in self._stable.copy().items():

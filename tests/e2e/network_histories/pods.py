@@ -1,4 +1,4 @@
-"""Starts pods with the limit of a Network, holds some before they are prepared, and reads their links."""
+"""Starts pods with a limit or a named claim, holds some before they are prepared, and reads their links."""
 
 import asyncio
 import socket
@@ -62,8 +62,20 @@ class Pods:
             body["metadata"]["labels"] = HUB_LABELS
         if name == replica_of(network):
             body["metadata"]["ownerReferences"] = [self._stateful_set(name.removesuffix("-0"), namespace)]
-        uid = self._api.create(body)["metadata"]["uid"]
-        pod = self._by_uid[uid] = Pod(name, namespace, network, uid, is_hub)
+        return self._add(body, network, is_hub=is_hub)
+
+    def create_with_claim(self, name, namespace, network, claim):
+        """Create a pod that is not held, and the named claim unless that exists."""
+        if not self._api.stored("resourceclaims", namespace, f"metadata.name={claim}"):
+            self._api.create(objects.claim(claim, objects.devices([objects.request("net", network)]), namespace))
+        pod = self._add(objects.pod(name, claims={"nic": claim}, namespace=namespace), network, is_hub=False)
+        pod.released.set()
+        return pod
+
+    def _add(self, body, network, *, is_hub):
+        metadata = self._api.create(body)["metadata"]
+        pod = Pod(metadata["name"], metadata["namespace"], network, metadata["uid"], is_hub)
+        self._by_uid[pod.uid] = pod
         return pod
 
     def is_placed(self, pod):

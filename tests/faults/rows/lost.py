@@ -15,6 +15,7 @@ from tests.faults.fault import fault
 from tests.faults.node import add_nics
 from tests.faults.stand_ins import ALREADY_REPAIRED
 from tests.lab.bond import bonded
+from tests.policy import vlan_tags
 from tests.support.iproute import ip
 
 _LINK_PLUGIN = """
@@ -56,6 +57,18 @@ async def link_plugin_cannot_verify(node):
     (file := node.node.state_dir / "plugins" / "rules" / "rules").unlink()
     yield
     file.touch()
+
+
+@fault("ClosedVlansReachable", "VLANs of closed Networks", naming=["default/app", "dragoman plugins"])
+async def plugin_for_closed_vlans_is_blocked(node):
+    await node.restart_healthy(blockedPlugins=["dragoman-network"])
+    add_nics("trunk0")
+    link = {"type": "macvlan", "parent": "trunk0"}
+    node.apply(*vlan_tags.closed_network("red", **link), *vlan_tags.open_network("lan", **link))
+    node.start_pod("app", request=objects.request("net", "lan"))
+    await node.running("app")
+    yield
+    await node.restart(blockedPlugins=None)
 
 
 @fault("ClaimFailing", naming=["net1 disappeared", "default/app"], events=["DeviceLost", "LinkLost"])

@@ -139,7 +139,7 @@ async def restriction_of_the_class_is_empty(node):
     await node.recreate("app", "unfilled")
 
 
-@not_prepared("is not among the namespaces that are allowed: storage", naming=["namespace default"])
+@not_prepared("is not among the namespaces that are allowed", naming=["namespace default"])
 async def class_is_for_another_namespace(node):
     node.apply(objects.device_class("storage", objects.manager_is("dummy"), {"namespaces": ["storage"]}))
     node.pod("app", "storage")

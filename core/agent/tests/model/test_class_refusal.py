@@ -49,6 +49,5 @@ def test_a_network_refuses_a_namespace_in_its_own_terms(name):
     with pytest.raises(UnusableClaim) as refusal:
         plan_claim(claim, DRIVER, "node", lambda _: replace(RESERVED, device=device))
     assert str(refusal.value) == (
-        "network lan cannot serve claim default/a: "
-        "namespace default is not among the namespaces that are allowed: blue, red"
+        "network lan cannot serve claim default/a: namespace default is not among the namespaces that are allowed"
     )

@@ -216,8 +216,7 @@ def test_a_class_that_spans_managers_may_lock_a_parameter_of_any_installed_one()
 )
 def test_a_class_serves_only_the_namespaces_that_each_of_its_entries_lists(lists, served):
     found = faults({}, *({"namespaces": each} for each in lists), {}, namespace="red")
-    allowed = "blue" if ["blue"] in lists else "none"
-    assert found == ({} if served else {"": f"namespace red is not among the namespaces that are allowed: {allowed}"})
+    assert found == ({} if served else {"": "namespace red is not among the namespaces that are allowed"})
 
 
 def test_a_namespace_with_an_impossible_name_is_a_mistake_of_the_class():

@@ -1197,6 +1197,19 @@ spec:
                             description: How long a claim waits for an address to be released, before the kubelet has to retry.
                             nullable: true
                         nullable: true
+                      closedVlans:
+                        type: object
+                        description: Settings of a plugin that has none.
+                        x-kubernetes-preserve-unknown-fields: true
+                        properties:
+                          enabled:
+                            pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                            minimum: 0
+                            maximum: 1
+                            x-kubernetes-preserve-unknown-fields: true
+                            description: '`false` turns it off. Devices in use keep working.'
+                            nullable: true
+                        nullable: true
                       clusterConfig:
                         type: object
                         description: Settings of a plugin that has none.

@@ -5,7 +5,7 @@
 - ``_state`` reads stored objects, and says whether pods can use a Network.
 - ``_controller`` writes the objects and the status.
 - ``_commands`` serves the command line.
-- ``_pods`` is the only part that runs on the nodes.
+- ``_pods`` and ``_closed_vlans`` are the only parts that run on the nodes.
 """
 
 from collections.abc import Iterable
@@ -18,6 +18,7 @@ from dragoman_hookspecs import (
     Context,
     Controller,
     InvalidConfig,
+    LinkPlugin,
     NodeService,
     NoSettings,
     PreviewChange,
@@ -30,7 +31,7 @@ from dragoman_hookspecs import (
 from dragoman_hookspecs.values import Seconds
 from dragoman_kit import entries
 from dragoman_kit.networks import NETWORK_ENTRY
-from dragoman_network import _pods
+from dragoman_network import _closed_vlans, _pods
 lazy from dragoman_network._commands import _bundle, _checks, _describe, _explain, _limits, _overview, _preview
 lazy from dragoman_network._controller import _reconciler
 
@@ -89,6 +90,13 @@ def _predict(request: PreviewChange) -> Iterable[Consequence]:
 plugin = (
     Commands(settings_key="networkCommands", create=_Commands),
     Controller(settings_key="network", settings=NetworkSettings, create=_Controller, preview=_predict),
+    LinkPlugin(
+        type="closedVlans",
+        settings_key="closedVlans",
+        create=lambda context, _: _closed_vlans.ClosedVlans(context),
+        drops_closed_vlans=True,
+        concurrent=4,
+    ),
     NodeService(
         settings_key="networkPods",
         create=lambda *_: _pods.PodAddresses(),

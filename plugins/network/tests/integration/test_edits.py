@@ -9,6 +9,7 @@ from dragoman.kube.client.errors import ServerUnavailable
 from dragoman.kube.cluster import KubeCluster
 from dragoman_hookspecs import ApiRefused, Fault
 from dragoman_kit import generated
+from dragoman_kit.annotations import FragmentAnnotations
 from dragoman_kit.link_names import ONE_LINK_ANNOTATION
 from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.pools.versions import ENTRY_NODES_ANNOTATION
@@ -344,6 +345,9 @@ async def test_a_namespace_that_is_removed_again_and_again_is_no_fight_with_anot
 
 
 async def test_a_fragment_keeps_a_namespace_out_for_as_long_as_the_class_cannot_be_written(world):
+    def recorded():
+        return FragmentAnnotations(world.api.list("configfragments")[0]).record.access.names
+
     def listed():
         return generated.annotation(world.api.list("configfragments")[0], "network.dragoman.dev/namespaces")
 
@@ -352,7 +356,7 @@ async def test_a_fragment_keeps_a_namespace_out_for_as_long_as_the_class_cannot_
         await world.settle(dhcp | {"namespaces": ["a", "b"]})
     async with world.controller(cluster_type=WithLateWebhook):
         world.define(dhcp | {"namespaces": ["a"]})
-        await world.until(lambda: listed() == "a")
+        await world.until(lambda: listed() == "a" and recorded() == ("a",))
         narrowed = world.api.list("configfragments")
 
         assert (await world.settle(dhcp | {"namespaces": ["a"], "podIfName": "net1"}))["reason"] == "Refused"

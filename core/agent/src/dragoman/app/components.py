@@ -42,6 +42,7 @@ from dragoman.reconcile.engine import Engine
 from dragoman.reconcile.ledger_check.runner import LedgerCheckRunner
 from dragoman.reconcile.pod_reports import PodReports
 from dragoman.reload.apply import apply_sections
+from dragoman.reload.closed_networks import ClosedNetworks
 from dragoman.reload.fragment_watcher import Fragments
 from dragoman.reload.late_managers import LateManagers
 from dragoman.reload.live_settings import LiveSettings
@@ -144,6 +145,7 @@ class Components:
             apply_settings=self.apply_settings,
             report=partial(self.problems.report, "fragments"),
         )
+        self._closed_networks = ClosedNetworks(live, self.fragments.client, self.devices.inventory)
 
         self.health.on_change(self._devices_changed)
         self.devices.inventory.on_change(self._devices_changed)
@@ -276,6 +278,7 @@ class Components:
             continuity=self.side_client.continuity,
             ledger_check=self.ledger_check,
             cluster_networks=self._networks,
+            networks=self._closed_networks,
             runtime=self.nri,
             pod_reports=self.pod_reports,
             listener=listener,

@@ -10,8 +10,10 @@ from typing import Protocol
 from dragoman.model.allocations.plan import Known
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.claims.claim import Claim
+from dragoman.model.claims.closed_vlans import ClosedVlans
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.namespace_access import NamespaceAccess
 
 
 class Advertised(Protocol):
@@ -58,6 +60,16 @@ class ClusterNetworks(Protocol):
         """Return those of the ranges that the agent may read. Raises ``DragomanError``."""
 
 
+class Networks(Protocol):
+    """What the node knows of closed Networks: those with ``namespaces`` or ``namespaceSelector``."""
+
+    async def access(self, network: str) -> NamespaceAccess | None:
+        """Return the namespaces that a Network admits now, or None for all. Waits for as long as that is unknown."""
+
+    def closed_vlans(self) -> ClosedVlans:
+        """Return their VLANs on this node."""
+
+
 class Runtime(Protocol):
     """The connection to the container runtime."""
 
@@ -100,6 +112,7 @@ class AgentParts:
     continuity: Continuity
     ledger_check: LedgerCheck
     cluster_networks: ClusterNetworks
+    networks: Networks
     runtime: Runtime
     pod_reports: PodReports
     listener: Listener

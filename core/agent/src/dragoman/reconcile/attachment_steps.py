@@ -26,7 +26,7 @@ from dragoman.model.claims.addresses import once_used
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import as_prepared
 from dragoman.plugins.hooks import PluginMissing
-from dragoman.reconcile import link_steps, pod_forwarding, returning, routers, standby
+from dragoman.reconcile import access, link_steps, pod_forwarding, returning, routers, standby, tag_filters
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Presence
 from dragoman_hookspecs import (
@@ -85,6 +85,7 @@ async def attach(
     if router:
         await routers.close_cluster(context, row, attachment, router)
     await standby.mute(context, row, attachment)  # The target of a guest's migration must not send yet.
+    await tag_filters.before_move(context, row, attachment)
     await link_steps.run(context, "before_attach", row, attachment)
     await _finish_attach(context, row, attachment, probe)
 
@@ -110,6 +111,7 @@ async def _finish_attach(
         probing = _with_probe(record, probe) if _may_probe(context, row, sandbox) else _without_probe(record)
         request = context.with_siblings(row, probing)
         attached = await context.hooks.attach_device(row.manager, request, netns, attachment.pod_name)
+        await tag_filters.after_move(context, row, attachment)
     if attachment.inherits_forwarding is None:
         was_on = await pod_forwarding.turn_off_ipv4(context, row, attachment, attached.interface)
         attachment = replace(attachment, inherits_forwarding=not was_on)
@@ -190,6 +192,7 @@ async def presence(context: EngineContext, row: AllocationRow, attachment: Attac
 
     link = await context.links.find_attached(context.record(row, attachment))
     if link.seen:
+        access.remember(context, row, attachment)
         if attachment.inherits_forwarding is None:
             # An earlier release has attached the link, or the ledger was rebuilt. After a loss it is too late to look.
             with suppress(DragomanError):
@@ -210,7 +213,7 @@ async def detach(
         await context.cdi.write_device(row.key, writer_edits)
     else:
         await context.cdi.close_guard(row.key)
-    row = returning.remember(context, row, attachment)
+    row = returning.remember(context, access.remember(context, row, attachment), attachment)
     attachment = replace(attachment, state=AttachmentState.DETACHING)
     ledger.put_attachments([attachment])
 

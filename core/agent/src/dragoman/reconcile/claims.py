@@ -12,7 +12,8 @@ A prepare waits for these things, in this order, and for each only if it concern
  2. The other nodes, after a restore of etcd (``continuity``): they must first get back the addresses that they use.
  3. The rebuild of a lost ledger (``rebuild``): the claim may have been prepared before.
  4. The ledger check after a start (``ledger_check``): an old ledger would assign the addresses of running pods.
- 5. The labels of the claim's namespace (``namespace_labels``): its class may select namespaces by them.
+ 5. The labels of the claim's namespace (``access``), if its class selects by them. A claim that passes to a further
+    pod waits up to a second for those and for its Network's record.
  6. The claim's earlier pods (``holders``): if it was allocated anew, they may still use its previous devices.
 
 In the pass, which begins when the claim's earlier passes have ended (``allocation_steps.prepare``):
@@ -43,7 +44,7 @@ from dragoman.model.allocations.records import AllocationRow, are_prepared
 from dragoman.model.claims.claim import Claim, ClaimRef, PrepareAnswer
 from dragoman.model.claims.status import ClaimStatus
 from dragoman.model.errors import Failure, Unavailable, summarize
-from dragoman.reconcile import describe, leftovers, namespace_labels
+from dragoman.reconcile import access, describe, leftovers
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Action, Goal, Step
 from dragoman.reconcile.failed_prepares import FailedPrepares
@@ -171,7 +172,7 @@ class ClaimService:
 
         allocated_keys(claim, self._context.driver)  # refuses a claim that is not allocated
         await self._wait_for_node(claim)
-        await namespace_labels.check(self._context, claim)
+        await access.check_prepare(self._context, claim)
         return claim
 
     async def _wait_for_node(self, claim: Claim) -> None:
@@ -212,7 +213,7 @@ class ClaimService:
                 break
             if not isinstance(failure.error, DeviceHeld) or clock.monotonic() >= deadline:
                 raise DeviceError(failure.reason)
-            await self._holders.wait_for_other_claim(failure.error, deadline)
+            await self._holders.wait_for_other_claim(failure.error, ref.namespace, deadline)
 
         # A device that cannot be attached does not fail the prepare, because its guard (a CDI spec that is written
         # only after the attach) holds the containers back.

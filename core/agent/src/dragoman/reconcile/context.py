@@ -15,8 +15,9 @@ from dragoman.ledger.ledger import Ledger
 from dragoman.model.allocations import rebuild
 from dragoman.model.allocations.hook_records import to_record
 from dragoman.model.allocations.placement import SandboxTable
-from dragoman.model.allocations.records import AllocationRow, AttachmentRow
+from dragoman.model.allocations.records import AllocationRow, AttachmentKey, AttachmentRow
 from dragoman.model.claims.claim import Claim, ClaimRef
+from dragoman.model.claims.closed_vlans import TagFilter
 from dragoman.model.claims.parameters import Kind
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import Topology, conflict, needs_topology
@@ -61,6 +62,8 @@ class EngineContext:
     managers: SharedLocks = field(default_factory=SharedLocks)
     """One lock per manager. Steps share it. Recovering all of a manager's devices takes it exclusively, because that
     removes the devices that have no row."""
+    tag_filters: dict[AttachmentKey, TagFilter] = field(default_factory=dict)
+    """The rules of ``tag_filters``, for the links of untagged Networks."""
     reallocated: ReallocatedClaims = field(init=False)
 
     def __post_init__(self) -> None:

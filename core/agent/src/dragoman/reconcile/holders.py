@@ -32,8 +32,8 @@ class Holders:
         self._context = context
         self._workers = workers
 
-    async def wait_for_other_claim(self, held: DeviceHeld, deadline: float) -> None:
-        """Return once the holder's row is gone.
+    async def wait_for_other_claim(self, held: DeviceHeld, namespace: str, deadline: float) -> None:
+        """Return once the holder's row is gone. ``namespace`` is that of the claim that waits.
 
         Raises ``held`` at once if the holder's claim still has the device, and ``DeviceError`` at the deadline.
         """
@@ -54,7 +54,7 @@ class Holders:
                 else:
                     if claim and reallocation.has_device(claim, holder):
                         raise held
-                    is_given_up, obstacle = True, self._used_by(holder)
+                    is_given_up, obstacle = True, self._used_by(holder, namespace)
                     await self._free_if_unused(holder, claim)
 
             if context.ledger.allocation(holder.key):
@@ -93,9 +93,11 @@ class Holders:
             return False
         return context.is_unused(ledger.of_claim(holder.claim.uid))
 
-    def _used_by(self, holder: AllocationRow) -> str:
+    def _used_by(self, holder: AllocationRow, namespace: str) -> str:
         rows = self._context.ledger.of_claim(holder.claim.uid)
         pods = sorted({str(sandbox) for row in rows for sandbox in self._context.users(row)})
+        if pods and holder.claim.namespace != namespace:
+            pods = ["its pod"]
         return f"; it no longer has the device, but {', '.join(pods)} has not ended yet" if pods else ""
 
     async def _free_if_unused(self, holder: AllocationRow, claim: Claim | None) -> None:

@@ -193,7 +193,7 @@ class Observer:
         for id_, sandbox in sandboxes.items():
             inside = [attachment for attachment in attachments.values() if attachment.key.sandbox_id == id_]
             namespaces[id_] = self._namespace(sandbox, inside)
-            if candidate := self._candidate(sandbox, inside, namespaces[id_]):
+            if candidate := self._candidate(sandbox, rows, inside, namespaces[id_]):
                 candidates.append(candidate)
         self._sandbox = choose_sandbox(candidates)
 
@@ -243,7 +243,9 @@ class Observer:
         unlisted = table.complete and sandbox.id not in table.running
         return Presence.NAMESPACE_GONE if unlisted or sandbox.id in self._namespaces else Presence.NAMESPACE_HIDDEN
 
-    def _candidate(self, sandbox: Sandbox, inside: Sequence[AttachmentRow], namespace: Presence) -> Candidate | None:
+    def _candidate(
+        self, sandbox: Sandbox, rows: Sequence[AllocationRow], inside: Sequence[AttachmentRow], namespace: Presence
+    ) -> Candidate | None:
         """Return the sandbox as a candidate for the claim's devices, or None if it has ended."""
         running = self._context.sandboxes.running.get(sandbox.id)
         if namespace is Presence.NAMESPACE_GONE or (running is None and sandbox.id in self._stopped):
@@ -254,6 +256,7 @@ class Observer:
             visible=namespace is Presence.PRESENT,
             started=running.started if running else 0,
             has_devices=AttachmentState.ATTACHED in states,
+            is_admitted=any(row.network and row.admitted.include(sandbox.pod_uid, sandbox.labels) for row in rows),
             chosen=self._sandbox is not None and self._sandbox.id == sandbox.id,
             leaving=AttachmentState.DETACHING in states,
         )

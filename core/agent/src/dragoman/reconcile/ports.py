@@ -40,6 +40,9 @@ class NodeClaims(Protocol):
     async def may_route(self, ref: PodRef) -> MayRoute:
         """Return the IP versions that a pod's spec lets it route."""
 
+    async def may_tag(self, ref: PodRef) -> bool:
+        """Return whether a pod runs a virtual machine or has ``NET_ADMIN``, and so may send any VLAN tag."""
+
     async def watch_pods(self) -> None:
         """Follow the node's pods until cancelled, so that ``of_pod`` rarely needs a request. Never raises."""
 

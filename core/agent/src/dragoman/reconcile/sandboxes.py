@@ -22,13 +22,15 @@ from loguru import logger
 
 from dragoman.aio.wakeup import Wakeup
 from dragoman.model.allocations.placement import RunningSandbox
+from dragoman.model.allocations.plan import UnusableClaim
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.model.claims.status import Event
+from dragoman.reconcile import access
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.pod_lookup import PodLookup
 from dragoman.reconcile.worker import Workers
-from dragoman_hookspecs import DeviceError
+from dragoman_hookspecs import DeviceError, DragomanError
 
 LOOKUP_TIMEOUT = 1.0
 """Seconds that a container waits for its pod's claims to be looked up and checked; runtimes give a plugin 2 s."""
@@ -129,7 +131,7 @@ class SandboxService:
         deadline = self._context.clock.monotonic() + LOOKUP_TIMEOUT
         if not await self._wait(self.lookup.pending(sandbox), deadline):
             return f"{waits} the API server to list the pod's claims"
-        if running and (refusal := self.lookup.refusal(running)):
+        if running and (refusal := self.lookup.refusal(running) or await self._refused_device_nodes(running, deadline)):
             return f"{waits} its devices: {refusal}"
         if stale := await self._stale_device_nodes(sandbox, deadline):
             return f"{waits} {stale}"
@@ -175,6 +177,18 @@ class SandboxService:
             attempts = Counter({uid: attempts[uid] + 1 for uid in before & self._without_sandbox()})
             if any(count <= RESYNC_ATTEMPTS for count in attempts.values()):
                 self._context.agent.runtime.resync()
+
+    async def _refused_device_nodes(self, running: RunningSandbox, deadline: float) -> str:
+        """Return why a Network refuses the pod a device that has no attach, as under vfio, or ""."""
+        sandbox = running.sandbox
+        rows = [row for row in self.rows(sandbox) if row.device_nodes_only]
+        try:
+            await access.admit(self._context, rows, running, deadline - self._context.clock.monotonic())
+        except UnusableClaim as error:
+            return str(error)
+        except DragomanError as error:
+            logger.bind(pod=sandbox.label).warning("cannot store that {} is admitted: {}", sandbox, error)
+        return ""
 
     async def _stale_device_nodes(self, sandbox: Sandbox, deadline: float) -> str:
         """Verify the pod's devices that consist only of files in /dev. Return why one is out of date, or "".

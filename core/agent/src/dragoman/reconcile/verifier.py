@@ -4,7 +4,8 @@ A device that seems lost or changed is marked as *suspect*. Its claim's worker t
 
 A *row* is the ledger's entry for one device of a claim, and an *attachment* its entry for a device in a pod sandbox.
 A *round* is one verification by one plugin. A device's *drift* is how its settings differ from its parameters. The same
-loop also updates the *standby* links, which share their addresses with a link in another pod (see ``standby``).
+loop also updates the *standby* links, which share their addresses with a link in another pod (see ``standby``),
+and the rules against the tags of closed VLANs (``tag_filters``).
 
 For a *lost* device, such as a VF whose driver was reloaded, the worker closes the guard, has the manager recover the
 device, and attaches it again. A running container keeps its old device nodes, so it must restart to use new ones. For
@@ -26,6 +27,7 @@ from dragoman.reconcile import link_steps
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.row_cache import RowCache
 from dragoman.reconcile.standby import StandbyLinks
+from dragoman.reconcile.tag_filters import TagFilters
 from dragoman.reconcile.worker import Workers
 from dragoman_hookspecs import DeviceError, DragomanError, LinkPlugin, Record
 
@@ -54,6 +56,7 @@ class Verifier:
         self._context = context
         self._workers = workers
         self._standby = StandbyLinks(context)
+        self.tag_filters = TagFilters(context)
         self._subjects: dict[str, RowCache[_Subject]] = {}
         """The devices to verify, by the type of their manager."""
         self._links: dict[str, RowCache[link_steps.Subject]] = {}
@@ -68,7 +71,7 @@ class Verifier:
         """Verify periodically and after each ``wakeup``, until cancelled."""
         rounds: dict[str, asyncio.Task[None]] = {}
         link_rounds: dict[str, asyncio.Task[None]] = {}
-        standby_round: asyncio.Task[None] | None = None
+        updates: dict[object, asyncio.Task[None]] = {}
         async with asyncio.TaskGroup() as group:
             while True:
                 await self.wakeup.wait(self._context.clock, INTERVAL)
@@ -81,8 +84,9 @@ class Verifier:
                 for type_, plugin in self._context.hooks.link_plugins.loaded().items():
                     if type_ not in link_rounds or link_rounds[type_].done():
                         link_rounds[type_] = group.create_task(self._link_round(plugin))
-                if standby_round is None or standby_round.done():
-                    standby_round = group.create_task(self._standby.update())
+                for part in (self._standby, self.tag_filters):
+                    if part not in updates or updates[part].done():
+                        updates[part] = group.create_task(part.update())
 
     def _managers_in_use(self) -> list[str]:
         """Return the loaded managers that have prepared devices. A round for any other would read all rows in vain."""

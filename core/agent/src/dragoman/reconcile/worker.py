@@ -24,7 +24,7 @@ from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import Claim
 from dragoman.model.claims.sandboxes import DeviceUse
 from dragoman.model.errors import ClaimInUse, Failure
-from dragoman.reconcile import allocation_steps, attachment_steps, describe, link_steps
+from dragoman.reconcile import access, allocation_steps, attachment_steps, describe, link_steps
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Action, ClaimState, Goal, Presence, Step, next_step
 from dragoman.reconcile.observe import Observer
@@ -171,7 +171,7 @@ class Worker:
                 self.observer.record_files(await allocation_steps.prepare(context, request.claim))
             case Action.UPDATE_CONSUMERS:
                 assert request.claim is not None
-                ledger.put_allocations([replace(row, reserved_for=request.claim.reserved_for) for row in rows])
+                ledger.put_allocations([access.with_consumers(row, request.claim) for row in rows])
                 self.observer.invalidate_files()
             case Action.UPDATE_SHARES:
                 assert request.claim is not None
@@ -242,8 +242,13 @@ class Worker:
 
     async def _attach(self, row: AllocationRow, outcome: Outcome) -> None:
         """Attach a device, or continue its pending attachment."""
-        observer = self.observer
+        context, observer = self._context, self.observer
         assert observer.sandbox is not None
+        # All links of the claim count, or a refused pod would keep one of them from the pod that may have them.
+        if not context.ledger.attachment(row.key) and (running := context.sandboxes.running.get(observer.sandbox.id)):
+            await access.admit(context, context.ledger.of_claim(self._uid), running)
+            row = context.ledger.allocation(row.key) or row
+
         # Record this before the step, so that a link event during the step can still invalidate the record.
         observer.record_link(row.key, Presence.PRESENT)
         observer.record_pending(row.key, pending=False)

@@ -76,7 +76,7 @@ class Fragments:
         self._apply_settings = apply_settings
         self._report = report
         self._changed = Wakeup()
-        self._client = FragmentClient(client, clock, self._changed.set)
+        self.client = FragmentClient(client, clock, self._changed.set)
         self._empty = self._extension(())
         """The extension without fragments, which stands in while none is in force."""
         self._parsed = {fragment.name: fragment for fragment in self._in_force.fragments}
@@ -91,7 +91,7 @@ class Fragments:
 
     def start(self, tasks: Background) -> None:
         """Follow the fragments in ``tasks``."""
-        tasks.start(self._client.watch, lambda: self._follow(tasks))
+        tasks.start(self.client.watch, lambda: self._follow(tasks))
 
     def settings_changed(self) -> None:
         """Check the fragments again, since a plugin may have been installed or a drop-in changed."""
@@ -178,7 +178,7 @@ class Fragments:
         else:
             drop_ins = {file.name: of_drop_in(file) for file in local.files.fragments}
 
-        of_cluster = self._client.current
+        of_cluster = self.client.current
         if of_cluster is None:
             if drop_ins == previous_drop_ins:
                 return None
@@ -260,7 +260,7 @@ class Fragments:
                         reason=REASON, message=message, advice="install it, or narrow the nodeSelector"
                     )
 
-        if self._client.denied and not all(fragment.is_drop_in for fragment in fragments):
+        if self.client.denied and not all(fragment.is_drop_in for fragment in fragments):
             message = f"{KIND}s cannot be read, so the last ones stay in force"
             yield ReportedProblem(reason=REASON, message=message, advice="allow list and watch on configfragments")
 

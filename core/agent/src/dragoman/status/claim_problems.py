@@ -28,7 +28,8 @@ class ClaimProblems:
 
     def current(self) -> list[ReportedProblem]:
         """Return the problems."""
-        return [*self._of_claims(), *self._of_pods(), *self._of_devices(), *self._of_link_plugins(), *self._of_status()]
+        of_links = [*self._of_link_plugins(), *self._of_closed_vlans()]
+        return [*self._of_claims(), *self._of_pods(), *self._of_devices(), *of_links, *self._of_status()]
 
     def pods_waiting(self) -> int:
         """Count the pods that lack a device or whose claim could not be prepared."""
@@ -106,6 +107,16 @@ class ClaimProblems:
                 reason="LinkPluginFailing",
                 message=f"link plugin {type_} cannot verify its links or remove its leftovers: {error}",
                 advice="remove the cause; it is retried",
+            )
+
+    def _of_closed_vlans(self) -> Iterator[ReportedProblem]:
+        if failures := list(self.engine.verifier.tag_filters.failures()):
+            pods = some(sorted({sandbox.label for sandbox, _ in failures}))
+            yield ReportedProblem(
+                reason="ClosedVlansReachable",
+                message=f"{pods} can send tagged frames into the VLANs of closed Networks: {failures[0][1]}",
+                advice="remove the cause, or give the Network of those pods a VLAN too; it is retried",
+                facts=Facts(pod_uids=tuple(sorted({sandbox.pod_uid for sandbox, _ in failures}))),
             )
 
     def _of_status(self) -> Iterator[ReportedProblem]:

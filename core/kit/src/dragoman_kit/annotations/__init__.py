@@ -14,13 +14,14 @@ from dragoman_kit.annotations._readers import (
     PoolAnnotations,
     ServedClass,
 )
-from dragoman_kit.annotations._record import RECORD_ANNOTATION, FragmentRecord, PoolRecord, with_record
+from dragoman_kit.annotations._record import RECORD_ANNOTATION, ClosedWire, FragmentRecord, PoolRecord, with_record
 
 __all__ = [
     "DRIVER_ANNOTATION",
     "NODE_SELECTOR_ANNOTATION",
     "RECORD_ANNOTATION",
     "SERVED_ANNOTATION",
+    "ClosedWire",
     "FragmentAnnotations",
     "FragmentRecord",
     "GeneratedAnnotations",

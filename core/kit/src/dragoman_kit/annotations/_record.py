@@ -26,6 +26,7 @@ import msgspec
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_kit.generated import RETIRED_ANNOTATION, annotated
 from dragoman_kit.json_access import object_at, text_at
+from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
 
@@ -35,11 +36,23 @@ _RETIRED: Final = "retired"
 """The key under which a stored record repeats ``RETIRED_ANNOTATION``."""
 
 
+class ClosedWire(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
+    """Where the pods of a closed Network are connected."""
+
+    parent: str = ""
+    """The node's link. It is empty if selectors choose it."""
+    vlans: tuple[int, ...] = ()
+
+
 class FragmentRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     """Facts beside a ConfigFragment's spec. The default of each field is what holds without a record."""
 
     own_device_version: str = ""
     """The UID and generation of a VLAN Network that has left its shared device, because a node refused it there."""
+    access: NamespaceAccess | None = None
+    """The namespaces that its Network admits now. None if that is open or deleted."""
+    closed_wire: ClosedWire | None = None
+    """Set if its Network is closed, or was when it was deleted."""
 
 
 class PoolRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):

@@ -27,6 +27,7 @@ _CT_DIRECTION, _DIRECTION_REPLY = 1, b"\1"
 _CT_STATUS, _STATUS_DNAT = 2, 0x20
 _COMPARE_DATA = 3
 _MATCH_NAME, _MATCH_INFO = 1, 3
+_LOOKUP_SET, _LOOKUP_REGISTER, _LOOKUP_FLAGS, _LOOKUP_INVERTED = 1, 2, 5, 0x1
 _ETHER_TYPE_OFFSET = 12
 _LINK_HEADER, _NETWORK_HEADER = 0, 1
 _SNAT = 0
@@ -111,6 +112,14 @@ def has_mac(mac: str, *, as_source: bool) -> bytes:
     offset = len(value) if as_source else 0  # A frame begins with the destination's MAC, and the source's follows.
     field = _expression("payload", _REGISTER, _LINK_HEADER, offset, len(value))
     return _meta(_META_IIFTYPE) + _compare(_EQUAL, _ETHERNET) + field + _compare(_EQUAL, value)
+
+
+def frame_field_in(set_: str, offset: int, *, mask: int = 0xFFFF, is_negated: bool = False) -> bytes:
+    """``@ll,OFFSET,16 & MASK == @SET``, or ``!=``, but with the offset in bytes"""
+    field = _expression("payload", _REGISTER, _LINK_HEADER, offset, 2)
+    masked = b"" if mask == 0xFFFF else _expression("bitwise", _REGISTER, _REGISTER, 2, mask.to_bytes(2), bytes(2))
+    flags = number(_LOOKUP_FLAGS, _LOOKUP_INVERTED if is_negated else 0)
+    return field + masked + _list_item("lookup", string(_LOOKUP_SET, set_), number(_LOOKUP_REGISTER, _REGISTER), flags)
 
 
 def accept() -> bytes:

@@ -8,7 +8,7 @@ set, and cannot quote every name.
 """
 
 import contextlib
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import NamedTuple
 
@@ -27,7 +27,7 @@ _OTHER_HOOKS = {"arp": ("input", "output", "forward"), "netdev": ("ingress", "eg
 _NEW_TABLE, _GET_TABLE, _DELETE_TABLE = 0xA00, 0xA01, 0xA02
 _NEW_CHAIN, _GET_CHAIN, _DELETE_CHAIN = 0xA03, 0xA04, 0xA05
 _NEW_RULE, _GET_RULE = 0xA06, 0xA07
-_NEW_ELEMENTS, _GET_ELEMENTS, _DELETE_ELEMENTS = 0xA0C, 0xA0D, 0xA0E
+_NEW_SET, _NEW_ELEMENTS, _GET_ELEMENTS, _DELETE_ELEMENTS = 0xA09, 0xA0C, 0xA0D, 0xA0E
 _GET_GENERATION, _GET_OBJECT = 0xA10, 0xA13
 
 # Attribute numbers, and the values that they take. Numbers repeat, because each kind of object counts from 1.
@@ -39,6 +39,9 @@ _RULE_CHAIN, _RULE_EXPRESSIONS, _RULE_USER_DATA = 2, 4, 7
 _COMMENT_HEADER_BYTES = 2
 """A rule's comment is in its user data, after one byte each for the type and the length."""
 _SET, _ELEMENTS = 2, 3
+_SET_KEY_TYPE, _SET_KEY_BYTES, _SET_ID = 4, 5, 10
+_BIG_ENDIAN_16 = 13
+"""The type ``inet_service``, which only tells ``nft`` how to list a set."""
 _OBJECT_NAME, _OBJECT_DATA, _COUNTER_PACKETS = 2, 4, 2
 _GENERATION_ID = _LIST_ITEM = _ELEMENT_KEY = _DATA_VALUE = 1
 
@@ -140,21 +143,27 @@ class Table:
 
     def set_link_name(self, set_: str, name: str) -> None:
         """Make ``name`` the only element of a set of the type ``ifname``."""
-        key = nested(_ELEMENT_KEY, nlattr.pack(_DATA_VALUE, _nft_rules.link_name(name)))
-        self._commit(
-            (_DELETE_ELEMENTS, 0, string(_SET, set_)),
-            (_NEW_ELEMENTS, NLM_F_CREATE, string(_SET, set_) + nested(_ELEMENTS, nested(_LIST_ITEM, key))),
-        )
+        self._commit((_DELETE_ELEMENTS, 0, string(_SET, set_)), _new_elements(set_, [_nft_rules.link_name(name)]))
 
     def attach(self, chain: BaseChain, target: str) -> None:
         """Create or replace a base chain whose one rule goes to the chain ``target``."""
         removal = [(_DELETE_CHAIN, 0, string(_CHAIN_NAME, chain.name))] if self.base_chain(chain.name) else []
         self._commit(*removal, *self._new_chain(chain, [_nft_rules.goto(target)]))
 
-    def replace(self, chain: BaseChain, rules: Iterable[bytes], *more: tuple[BaseChain, Iterable[bytes]]) -> None:
-        """Create or replace the table, with one chain and any ``more``. Each rule is as in ``Rule.encoded``."""
+    def replace(
+        self,
+        chain: BaseChain,
+        rules: Iterable[bytes],
+        *more: tuple[BaseChain, Iterable[bytes]],
+        sets: Mapping[str, Iterable[int]] = frozendict(),
+    ) -> None:
+        """Create or replace the table, with one chain and any ``more``. Each rule is as in ``Rule.encoded``.
+
+        ``sets`` has the 16-bit numbers of each set that the rules name, at most 4,095 of them.
+        """
         creation = (_NEW_TABLE, NLM_F_CREATE, b"")
-        contents = [request for pair in ((chain, rules), *more) for request in self._new_chain(*pair)]
+        contents = [request for id_, pair in enumerate(sets.items()) for request in _new_set(id_, *pair)]
+        contents += [request for pair in ((chain, rules), *more) for request in self._new_chain(*pair)]
         # The first creation is there because deleting a missing table fails.
         self._commit(creation, (_DELETE_TABLE, 0, b""), creation, *contents)
 
@@ -191,6 +200,17 @@ class Table:
 
     def _message(self, attributes: bytes) -> bytes:
         return nfnetlink.message(_FAMILIES[self._family], self._table, attributes)
+
+
+def _new_set(id_: int, name: str, numbers: Iterable[int]) -> Iterator[_Request]:
+    key = number(_SET_KEY_TYPE, _BIG_ENDIAN_16) + number(_SET_KEY_BYTES, 2)
+    yield _NEW_SET, NLM_F_CREATE, string(_SET, name) + key + number(_SET_ID, id_)
+    yield _new_elements(name, (each.to_bytes(2) for each in numbers))
+
+
+def _new_elements(set_: str, keys: Iterable[bytes]) -> _Request:
+    elements = (nested(_LIST_ITEM, nested(_ELEMENT_KEY, nlattr.pack(_DATA_VALUE, key))) for key in keys)
+    return _NEW_ELEMENTS, NLM_F_CREATE, string(_SET, set_) + nested(_ELEMENTS, *elements)
 
 
 def _hooks(family: str) -> tuple[str, ...]:

@@ -5,6 +5,7 @@
 ``find_attached`` finds it among the links of its pod, also when a virtual machine has taken it.
 ``LinkWatcher`` follows the state of links in pods.
 ``delete_inside`` deletes a link that was created in the pod.
+``drop_vlan_tags`` keeps a pod from sending into certain VLANs.
 ``conflicts_on_host`` probes for addresses that a link of the node is about to get.
 The module ``source_routing`` keeps a link's routing table in line with addresses that change later.
 """
@@ -21,6 +22,7 @@ from dragoman_kit.pod._neighbours import address_holders, announce
 from dragoman_kit.pod._open_link import open_link
 from dragoman_kit.pod._restore import move_back
 from dragoman_kit.pod._routing.numbers import FALLBACK_METRIC
+from dragoman_kit.pod._vlan_tags import drop_vlan_tags
 
 __all__ = [
     "FALLBACK_METRIC",
@@ -33,6 +35,7 @@ __all__ = [
     "announce",
     "conflicts_on_host",
     "delete_inside",
+    "drop_vlan_tags",
     "find_attached",
     "find_inside",
     "move_back",

@@ -27,9 +27,14 @@ def loses_namespace(stored: Stored, network: JsonObject) -> bool:
 
 def is_closed(stored: Stored, network: JsonObject) -> bool:
     """Return whether no namespace keeps its access to the stored class."""
-    in_force, allowed = NamespaceAccess.of(stored.parameters), _written(network)
-    remaining = allowed.within(in_force) if allowed else in_force
+    remaining = remaining_access(NamespaceAccess.of(stored.parameters), network)
     return remaining is not None and remaining.is_closed
+
+
+def remaining_access(in_force: NamespaceAccess | None, network: JsonObject) -> NamespaceAccess | None:
+    """Return those of the namespaces in force that the written Network still admits. None stands for all."""
+    allowed = _written(network)
+    return in_force if allowed is None or allowed.covers(in_force) else allowed.within(in_force)
 
 
 class Access:

@@ -13,14 +13,23 @@ from typing import Final
 
 from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, Problem, api_path
 from dragoman_kit import controllers
-from dragoman_kit.annotations import RECORD_ANNOTATION, FragmentAnnotations, PoolAnnotations, with_record
+from dragoman_kit.annotations import (
+    RECORD_ANNOTATION,
+    FragmentAnnotations,
+    FragmentRecord,
+    PoolAnnotations,
+    with_record,
+)
 from dragoman_kit.generated import COLLECTIONS
 from dragoman_kit.json_access import object_at
+from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
+from dragoman_network._controller._access import remaining_access
 from dragoman_network._controller._load_balancers import LoadBalancers
 from dragoman_network._controller._watches import Watches
 from dragoman_network._state._ranges import usable_addresses
+from dragoman_network._state._wires import wire_of
 
 _BATCH_SECONDS: Final = 0.1
 _POLL_SECONDS: Final = 10.0
@@ -50,7 +59,8 @@ class Records:
         self.problems: dict[str, Problem] = {}
         """By Network."""
 
-        for index in (watches.generated["ConfigFragment"], watches.generated["AddressPool"], watches.pools):
+        watches.pools.listeners.append(self._add_soon)
+        for index in (watches.networks, *watches.generated.values()):
             index.listeners.append(self._add_soon)
         self._compare_services_soon()
 
@@ -64,8 +74,20 @@ class Records:
                 of_services = _fitting(self._service_addresses(body), body)
                 return with_record(body, copy.replace(PoolAnnotations(body).record, service_addresses=of_services))
             case "ConfigFragment":
-                return with_record(body, FragmentAnnotations(body).record)
+                return with_record(body, self._of_fragment(body))
         return body
+
+    def _of_fragment(self, fragment: JsonObject) -> FragmentRecord:
+        annotations = FragmentAnnotations(fragment)
+        record, stored = annotations.record, self._watches.stored(annotations.network)
+        network = self._watches.networks.first(annotations.network)
+        if network is None:
+            return copy.replace(record, access=None)  # Its VLANs stay closed while its pods run.
+
+        # While the class is missing or lacks its label, a namespace can only be removed.
+        in_force = NamespaceAccess.of(stored.parameters) if stored.device_class else record.access
+        access = remaining_access(in_force, network)
+        return copy.replace(record, access=access, closed_wire=wire_of(fragment, stored) if access else None)
 
     def _service_addresses(self, pool: JsonObject) -> IpSet:
         of_services = self._load_balancers.addresses()

@@ -1,7 +1,7 @@
 """Finds the ResourceClaims of the pods on this node, by way of the pods that name them.
 
 ``of_node`` reads all of them. ``of_pod`` returns the claim names of one pod, from a watch of the node's pods if that
-has seen the pod, and otherwise with a request. ``may_route`` answers from the same source.
+has seen the pod, and otherwise with a request. ``may_route`` and ``may_tag`` answer from the same source.
 """
 
 import asyncio
@@ -64,15 +64,16 @@ class Security(msgspec.Struct):
     capabilities: Capabilities | None = None
 
     @property
+    def has_net_admin(self) -> bool:
+        """Whether a container can configure its pod's links."""
+        added = self.capabilities.add if self.capabilities else None
+        return bool(self.privileged) or forwarding.can_configure_network(added or ())
+
+    @property
     def may_route(self) -> forwarding.MayRoute:
         """For which IP versions it turns forwarding on, or lets a container set up a router."""
-        added = self.capabilities.add if self.capabilities else None
         sysctls = {sysctl.name: sysctl.value for sysctl in self.sysctls or ()}
-        ipv4 = (
-            forwarding.is_turned_on_by(sysctls)
-            or bool(self.privileged)
-            or forwarding.can_configure_network(added or ())
-        )
+        ipv4 = forwarding.is_turned_on_by(sysctls) or self.has_net_admin
         return forwarding.MayRoute(ipv4=ipv4, ipv6=ipv4 or forwarding.asks_for(sysctls, version=6))
 
 
@@ -96,6 +97,7 @@ class Summary(NamedTuple):
 
     claim_names: set[str]
     may_route: forwarding.MayRoute
+    may_tag: bool
 
 
 class Status(msgspec.Struct, rename="camel"):
@@ -105,15 +107,29 @@ class Status(msgspec.Struct, rename="camel"):
     extended_resource_claim_status: PodClaim | None = None
 
 
-class Meta(msgspec.Struct):
+class Owner(msgspec.Struct, rename="camel"):
+    """An entry of ``metadata.ownerReferences``."""
+
+    api_version: str = ""
+    kind: str = ""
+
+
+class Meta(msgspec.Struct, rename="camel"):
     """``metadata``."""
 
     namespace: str = ""
     uid: str = ""
+    owner_references: list[Owner] | None = None
+
+    @property
+    def is_of_guest(self) -> bool:
+        """Whether a KubeVirt instance owns the pod."""
+        kinds = ((owner.api_version.partition("/")[0], owner.kind) for owner in self.owner_references or ())
+        return ("kubevirt.io", "VirtualMachineInstance") in kinds
 
 
 class Pod(msgspec.Struct):
-    """The fields of a pod that name claims, or show that it may be a router."""
+    """The fields of a pod that name claims, or show that it may be a router or send VLAN tags."""
 
     metadata: Meta = msgspec.field(default_factory=Meta)
     spec: Spec = msgspec.field(default_factory=Spec)
@@ -142,7 +158,8 @@ class Pod(msgspec.Struct):
         may_route = forwarding.MayRoute(
             ipv4=any(each.ipv4 for each in allowed), ipv6=any(each.ipv6 for each in allowed)
         )
-        return Summary({name for _, name in self.claims()}, may_route)
+        may_tag = self.metadata.is_of_guest or any(context.has_net_admin for context in contexts if context)
+        return Summary({name for _, name in self.claims()}, may_route, may_tag)
 
 
 class ListMeta(msgspec.Struct, rename={"continue_": "continue"}):
@@ -229,6 +246,11 @@ class NodeClaimReader:
         """Return the IP versions that a pod's spec lets it route. Raises like ``of_pod``."""
         summary = await self._summary(ref)
         return summary.may_route if summary else forwarding.MayRoute()
+
+    async def may_tag(self, ref: PodRef) -> bool:
+        """Return whether a pod runs a virtual machine or has ``NET_ADMIN``. Raises like ``of_pod``."""
+        summary = await self._summary(ref)
+        return summary is not None and summary.may_tag
 
     async def _summary(self, ref: PodRef) -> Summary | None:
         if known := self._watched.get(ref.uid, self._requested.get(ref.uid)):

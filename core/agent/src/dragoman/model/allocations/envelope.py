@@ -32,7 +32,7 @@ from typing import Any
 
 import msgspec
 
-from dragoman.model.allocations import codec, reallocation
+from dragoman.model.allocations import admitted_pods, codec, reallocation
 from dragoman.model.allocations.plan import key_of
 from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
 from dragoman.model.allocations.states import AllocationState, AttachmentState
@@ -67,6 +67,7 @@ _ROW_IF_SET = {
     "logical_pool": "pool",
     "single_spec": "singleCdiSpec",
     "safeguards": "safeguards",
+    "admitted_pods": admitted_pods.STATUS_KEY,
 }
 """Fields of the row that are at the top level unless they are None or False."""
 _ROW_IF_ANY = {"allocation_digest": "allocationDigest", "joined_requests": "joinedRequests", "conflicts": "conflicts"}

@@ -4,7 +4,7 @@ A link can be in only one sandbox, but several pods may share a claim, and a pod
 """
 
 import itertools
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from dragoman.model.allocations.records import AllocationRow
@@ -29,6 +29,8 @@ class RunningSandbox:
     """The ``Sandbox.guard_mounts`` of all the runtime's lists."""
     has_unknown_claims: bool = False
     """Its pod has yet to be looked up, or the API server has not shown it."""
+    last_namespace_labels: dict[str, Mapping[str, str]] = field(default_factory=dict)
+    """The labels of its namespace, by that name, if a check of its access to a Network has read them."""
 
 
 class SandboxTable:
@@ -80,6 +82,8 @@ class Candidate:
     """Its place in the order of starts; 0 if it was found running."""
     has_devices: bool = False
     """Devices of the claim are attached to it."""
+    is_admitted: bool = False
+    """Its pod keeps the claim's Networks, which may refuse the other pods."""
     chosen: bool = False
     """It was the previous choice."""
     leaving: bool = False
@@ -97,7 +101,7 @@ def choose_sandbox(candidates: Sequence[Candidate]) -> Sandbox | None:
         return None
 
     def pod_rank(candidate: Candidate) -> tuple[int, ...]:
-        return candidate.has_devices, candidate.visible, candidate.chosen
+        return candidate.has_devices, candidate.visible, candidate.is_admitted, candidate.chosen
 
     def sandbox_rank(candidate: Candidate) -> tuple[int, ...]:
         return candidate.visible, candidate.started, candidate.has_devices, not candidate.leaving, candidate.chosen

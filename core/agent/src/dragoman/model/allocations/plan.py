@@ -9,6 +9,8 @@ A *result* is one entry of the claim's allocation: a device for one of its reque
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 
+from dragoman.model.allocations import admitted_pods
+from dragoman.model.allocations.admitted_pods import AdmittedPods
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims import binding, unenforced
@@ -110,7 +112,14 @@ class PlannedDevice:
             device_class=self.allocation.device_class,
             allocated_network=self.allocation.network,
             joined_requests=self.joined_requests,
+            admitted_pods=self._admitted_pods(claim),
         )
+
+    def _admitted_pods(self, claim: Claim) -> AdmittedPods | None:
+        # A claim that is prepared once more skips the checks of a new one, so that admits no further pod.
+        if self.allocation.network and claim.was_prepared(self.key.driver):
+            return admitted_pods.reported(claim, self.key.driver) or AdmittedPods()
+        return None
 
     @property
     def title(self) -> str:
@@ -357,8 +366,11 @@ def check_held(planned: PlannedDevice, others: Sequence[AllocationRow]) -> None:
         are_both_shares = bool(row.key.share_id and planned.key.share_id)
         are_different_shares = are_both_shares and row.key.share_id != planned.key.share_id
         if not are_different_shares:
+            # The error becomes an event, which must not show a tenant who else uses the network.
+            is_foreign = row.claim.namespace != planned.allocation.claim_namespace
+            holder = "a claim of another namespace" if is_foreign else row.claim
             raise DeviceHeld(
-                f"{planned.title} is still held by {row.claim} (uid {row.claim.uid}, {row.state}); "
+                f"{planned.title} is still held by {holder} (uid {row.claim.uid}, {row.state}); "
                 "it is prepared once that claim is unprepared",
                 row,
             )

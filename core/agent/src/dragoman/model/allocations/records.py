@@ -10,6 +10,7 @@ from dataclasses import dataclass, field, replace
 
 import msgspec
 
+from dragoman.model.allocations.admitted_pods import AdmittedPods
 from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman.model.claims.claim import ClaimRef, Consumer, base_request
 from dragoman.model.claims.sandboxes import Sandbox
@@ -116,6 +117,13 @@ class AllocationRow:
     """The last sandbox that the device has left while that sandbox was running. See ``reconcile.returning``."""
     joined_requests: tuple[str, ...] = ()
     """The claim's other requests that get this link, and have no row. See the kit's ``shared_links``."""
+    admitted_pods: AdmittedPods | None = None
+    """Set for a Network's device once these differ from the pods in ``reserved_for``. Read ``admitted``."""
+
+    @property
+    def admitted(self) -> AdmittedPods:
+        """The pods that keep the device when their namespace loses its access to the Network."""
+        return self.admitted_pods or AdmittedPods(uids=tuple(consumer.uid for consumer in self.reserved_for))
 
     @property
     def network(self) -> AllocatedNetwork | None:

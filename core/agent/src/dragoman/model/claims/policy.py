@@ -272,9 +272,8 @@ def namespace_violations(policies: Sequence[Policy], namespace: str) -> list[Fau
     lists = (policy.namespaces for policy in policies if policy.namespace_selector is None)
     for names in lists:
         if names is not None and namespace not in names:
-            # The message does not mention the class, because the user may have written a Network.
-            allowed = namespace_access.NamespaceAccess(names)
-            return [Fault("", f"namespace {namespace} is not among the namespaces that are allowed: {allowed}")]
+            # The user may have written a Network and no class. The list is left out, because tenants read this event.
+            return [Fault("", f"namespace {namespace} is not among the namespaces that are allowed")]
     return []
 
 

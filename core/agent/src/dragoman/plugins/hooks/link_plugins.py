@@ -105,6 +105,22 @@ class LinkHooks:
             raise PluginMissing(f"link plugin {name} is not installed on this node{package}; {advice}")
         return wanted
 
+    def for_closed_vlans(self) -> LinkPlugin | None:
+        """Return the plugin that drops their tags, or None if it was never enabled. Raises ``PluginMissing``."""
+        if loaded := [plugin for plugin, _ in self._in_order() if plugin.drops_closed_vlans]:
+            return loaded[0]
+        for status, plugin in self._refused():
+            if isinstance(plugin, LinkPlugin) and plugin.drops_closed_vlans:
+                if status.state is PluginState.DISABLED:
+                    return None
+                raise _unavailable(plugin, status)
+        raise PluginMissing("no link plugin that drops their tags is loaded; dragoman plugins shows why")
+
+    def are_closed_vlans_off(self) -> bool:
+        """Return whether the settings have disabled that plugin since it was loaded."""
+        states = (calls.plugin.status.state for plugin, calls in self._in_order() if plugin.drops_closed_vlans)
+        return PluginState.DISABLED in states
+
     def broken(self, type_: str) -> PluginMissing | None:
         """Return why a plugin could not be created. Return None if it is loaded, disabled or not installed."""
         for status, plugin in self._refused():

@@ -11,6 +11,8 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Final, NamedTuple
 
+import msgspec
+
 from dragoman.model.devices.pools import PoolConfig
 from dragoman.settings import Settings, spelling
 from dragoman.settings.device_counts import MANY_DEVICES, device_count
@@ -21,7 +23,7 @@ from dragoman.settings.layers import Layer
 from dragoman.settings.loading import empty_values
 from dragoman_hookspecs import DeviceManager, Fault, InvalidConfig, JsonObject
 from dragoman_kit import schema
-from dragoman_kit.annotations import FragmentAnnotations
+from dragoman_kit.annotations import ClosedWire, FragmentAnnotations
 from dragoman_kit.generated import ORIGIN_ANNOTATION
 from dragoman_kit.labels import LabelSelector
 from dragoman_kit.networks import (
@@ -42,6 +44,8 @@ _ANNOTATIONS: Final = {
     "vlan": VLAN_ANNOTATION,
 }
 """The annotations that a source keeps, by their keys in it. Sources are saved, so these keys are a stored format."""
+_CLOSED_WIRE: Final = "closedWire"
+"""The key of the one field of the record that a source keeps, so that a restart without the API server has it."""
 _SECTIONS: Final = f"spec.spec.{MANAGER_PART}"
 """The path of the managers' sections in a fragment: its ``spec`` has a node selector and another ``spec``."""
 
@@ -123,6 +127,14 @@ class Fragment:
         """The Network that the controller has generated it from, or ""."""
         return network_of_fragment(self.object_name)
 
+    @property
+    def closed_wire(self) -> ClosedWire | None:
+        """Where its Network's pods are connected, if that Network is closed."""
+        try:
+            return msgspec.convert(self.source[_CLOSED_WIRE], ClosedWire)
+        except KeyError, msgspec.ValidationError:
+            return None
+
     def admits(self, namespace: str) -> bool:
         """Return False if the fragment is limited to other namespaces."""
         access = self.annotations.namespaces
@@ -169,13 +181,15 @@ def networks_by_entry(fragments: Iterable[Fragment]) -> dict[str, str]:
 def essentials(body: JsonObject) -> JsonObject:
     """Return the ``source`` of a fragment in the cluster: its name, precedence, spec and origin.
 
-    The rest of the object is dropped, so that a change to it, such as a new label or record, reloads nothing.
+    The rest of the object is dropped, so that a change to it, such as a new label or namespace, reloads nothing.
     """
     metadata = _mapping_or_empty(body.get("metadata"))
     annotations = _mapping_or_empty(metadata.get("annotations"))
     # With a precedence, the creation time only breaks ties.
     created = f"{FragmentAnnotations(body).precedence} {metadata.get('creationTimestamp') or ''}".strip()
     kept = {key: annotations[annotation] for key, annotation in _ANNOTATIONS.items() if annotations.get(annotation)}
+    if wire := FragmentAnnotations(body).record.closed_wire:
+        kept[_CLOSED_WIRE] = msgspec.json.decode(msgspec.json.encode(wire))  # with lists, like a saved source
     return {"name": metadata.get("name", ""), "created": created, "spec": body.get("spec") or {}, **kept}
 
 

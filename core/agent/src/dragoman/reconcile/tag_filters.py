@@ -1,0 +1,138 @@
+"""Has a link plugin keep the pods of untagged Networks out of the closed VLANs of their parent.
+
+The plugin's rule follows the closed VLANs while the pod runs. A link with ``vlanTrunk``, a guest and a pod with
+``NET_ADMIN`` get none, because tags are their business.
+
+The plugin does not run among the attach's steps, and the ledger stores nothing of it. So its failure neither holds a
+pod back nor makes a device unhealthy, and an agent that lacks the plugin has nothing to undo. The rule ends with the
+pod's network namespace.
+"""
+
+from collections.abc import Iterator
+from functools import partial
+from typing import Final
+
+from loguru import logger
+
+from dragoman.aio.clock import wait_for
+from dragoman.model.allocations.records import AllocationRow, AttachmentRow
+from dragoman.model.claims import closed_vlans
+from dragoman.model.claims.closed_vlans import TagFilter
+from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.reconcile import link_steps
+from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.row_cache import RowCache
+from dragoman_hookspecs import AttachLink, DragomanError, Link
+
+_LOOKUP_TIMEOUT: Final = 0.5
+"""Seconds that an attach waits for the pod's spec, which ``pod_forwarding`` has usually read already."""
+_HOOK_TIMEOUT: Final = 2.0
+_FIRST_RETRY, _LAST_RETRY = 1.0, 60.0
+
+
+async def before_move(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:
+    """Filter a link that is about to enter a pod whose containers run, if the kernel can do that. Never raises."""
+    running = context.sandboxes.running.get(attachment.key.sandbox_id)
+    if running and running.has_containers:
+        await after_move(context, row, attachment)
+    elif _is_untagged(context, row):
+        context.tag_filters.setdefault(attachment.key, TagFilter(vlans=frozenset()))
+
+
+async def after_move(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:
+    """Filter a link that has entered its pod. Never raises."""
+    if not (vlans := _closed_vlans(context, row)) or not _is_untagged(context, row):
+        return
+    try:
+        is_spared = await wait_for(context.clock, _LOOKUP_TIMEOUT, context.node_claims.may_tag(attachment.sandbox.pod))
+    except TimeoutError, DragomanError:
+        # Most pods are not spared. The next update finds out, and removes the rule if this one is.
+        await _write(context, row, attachment, vlans, is_spared=False)
+        context.tag_filters[attachment.key].retry_at = context.clock.monotonic()
+    else:
+        await _write(context, row, attachment, vlans, is_spared=is_spared)
+
+
+class TagFilters:
+    """Keeps the rules of running pods up to date."""
+
+    def __init__(self, context: EngineContext) -> None:
+        self._context = context
+        self._links = RowCache(context.ledger, partial(_untagged_link, context))
+
+    async def update(self) -> None:
+        """Write the rules whose VLANs have changed, and those that are due for a retry."""
+        context, filters = self._context, self._context.tag_filters
+        for key in list(filters):
+            if key.sandbox_id not in context.sandboxes.running and not context.ledger.attachments_in(key.sandbox_id):
+                del filters[key]
+
+        for row, attachment in self._links.values():
+            if context.ledger.attached(row.key) != attachment:
+                continue  # It has moved during this update.
+            vlans, known = _closed_vlans(context, row), filters.setdefault(attachment.key, TagFilter())
+            is_due = known.retry_at is not None and context.clock.monotonic() >= known.retry_at
+            if vlans == known.vlans and not is_due:
+                continue
+            try:
+                is_spared = bool(vlans) and await context.node_claims.may_tag(attachment.sandbox.pod)
+            except DragomanError as error:
+                # A running pod may depend on its tags, so it keeps the rule that it has, or stays without one.
+                logger.bind(pod=attachment.sandbox.label).debug("the closed VLANs have to wait: {}", error)
+                known.vlans = vlans
+                _retry_later(context, known)
+            else:
+                await _write(context, row, attachment, vlans, is_spared=is_spared)
+
+    def failures(self) -> Iterator[tuple[Sandbox, str]]:
+        """Yield the sandboxes whose rule could not be loaded, each with the reason."""
+        for _, attachment in self._links.values():
+            if (known := self._context.tag_filters.get(attachment.key)) and known.error:
+                yield attachment.sandbox, known.error
+
+
+async def _write(
+    context: EngineContext, row: AllocationRow, attachment: AttachmentRow, vlans: frozenset[int], *, is_spared: bool
+) -> None:
+    """Call the plugin, and note the outcome."""
+    hooks, dropped = context.hooks.link_plugins, () if is_spared else tuple(sorted(vlans))
+    error = ""
+    try:
+        if plugin := hooks.for_closed_vlans():
+            request = AttachLink(link=link_steps.view(context, plugin, row, attachment), closed_vlans=dropped)
+            await wait_for(context.clock, _HOOK_TIMEOUT, hooks.step(plugin, "before_attach", request))
+    except TimeoutError:
+        error = f"the link plugin has not answered within {_HOOK_TIMEOUT:g} s"
+    except DragomanError as failure:
+        error = str(failure)
+
+    known = context.tag_filters.setdefault(attachment.key, TagFilter())
+    known.vlans, known.error, known.retry_at = vlans, error if dropped else "", None
+    if error:
+        _retry_later(context, known)
+    else:
+        known.retry_seconds = 0.0
+
+
+def _retry_later(context: EngineContext, known: TagFilter) -> None:
+    known.retry_seconds = min(max(2 * known.retry_seconds, _FIRST_RETRY), _LAST_RETRY)
+    known.retry_at = context.clock.monotonic() + known.retry_seconds
+
+
+def _closed_vlans(context: EngineContext, row: AllocationRow) -> frozenset[int]:
+    if not (closed := context.agent.networks.closed_vlans()) or context.hooks.link_plugins.are_closed_vlans_off():
+        return frozenset()
+    return closed_vlans.of_device(closed, row.device)
+
+
+def _untagged_link(context: EngineContext, row: AllocationRow) -> tuple[AllocationRow, AttachmentRow] | None:
+    attachment = context.ledger.attached(row.key)
+    return (row, attachment) if attachment and _is_untagged(context, row) else None
+
+
+def _is_untagged(context: EngineContext, row: AllocationRow) -> bool:
+    """Return whether a row has the link of a Network whose pods are in no VLAN, and not meant to send tags."""
+    has_vlan = row.parameters.get("vlan") or row.device.attributes.get("vlan")
+    if has_vlan or not (row.network and isinstance(row.target, Link)):
+        return False
+    return not context.record(row).allocation.parameters.enables("vlan_trunk")

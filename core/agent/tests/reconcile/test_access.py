@@ -1,0 +1,208 @@
+"""A named claim of a Network passes only to the pods of a namespace that the Network still admits."""
+
+from dataclasses import replace
+
+import pytest
+
+from dragoman.model.allocations.admitted_pods import AdmittedPods
+from dragoman.reconcile import describe
+from dragoman_hookspecs import AllocatedNetwork, Device, Inventory, Prepared
+from dragoman_kit.labels import LabelSelector
+from dragoman_kit.namespace_access import NamespaceAccess
+from tests.fakes.hooks import FakeManager
+from tests.fakes.node import pod_consumer
+
+from .sandboxworld import BUDGET, gate, run
+
+OTHERS = NamespaceAccess(("payroll",))
+SELECTED = NamespaceAccess((), LabelSelector(match_labels={"team": "payroll"}))
+REFUSAL = "namespace default may not use lan; the pod starts once an administrator admits the namespace"
+GUEST = {"kubevirt.io": "virt-launcher", "kubevirt.io/created-by": "instance-1"}
+TARGET = GUEST | {"kubevirt.io/migrationJobUID": "migration-1"}
+
+
+class Lan:
+    """A node with the named claim ``a`` of the Network ``lan``. The tests call its pods ``first`` and ``next``."""
+
+    def __init__(self, node):
+        self.node = node
+        node.source.pods = {"a-first": {"a"}, "a-next": {"a"}}
+        claim = node.claim("a", "link", pod_claim_name=None)
+        result = replace(claim.results[0], device_class="lan", network_record=AllocatedNetwork(name="lan"))
+        self.claim = replace(claim, results=(result,))
+        node.source.put(self.claim)
+
+    def close(self, access=OTHERS):
+        self.node.agent.closed_networks["lan"] = access
+
+    async def prepare(self, *pods):
+        """Write the pending status, reserve the claim for these pods, and return the error of its prepare."""
+        if rows := self.node.ledger.of_claim(self.claim.uid):
+            await self.report(rows)
+        consumers = tuple(pod_consumer(f"a-{pod}") for pod in pods)
+        self.node.source.put(replace(await self.node.source.read(self.claim.ref), reserved_for=consumers))
+        return (await self.node.prepare(self.claim)).error
+
+    async def report(self, rows):
+        self.node.source.apply(await describe.status(self.node.context, rows, {}, None))
+
+    async def start(self, pod, number=1, labels=frozendict()):
+        sandbox = replace(self.node.sandbox(self.claim, pod, number), labels=labels)
+        await run(self.node, sandbox)
+        return sandbox
+
+    async def stop(self, sandbox):
+        await self.node.sandboxes.stop_sandbox(sandbox, BUDGET)
+        await self.node.clock.settle()
+
+    async def restart(self, boot="b1"):
+        running = self.node.sandboxes.running()
+        while running and boot != self.node.ledger.boot_id:
+            self.node.links.remove_namespace(running.pop().netns_path)
+            self.node.hooks.attached.clear()
+        self.node = self.node.restart(boot)
+        await self.node.recover()
+        await self.node.sandboxes.synchronize(running)
+        await self.node.clock.settle()
+
+    @property
+    def holders(self):
+        return [each.pod_name.removeprefix("a-") for each in self.node.ledger.attachments()]
+
+
+def manager(**answers):
+    device = Device(name="link", identity="tag:link", attributes={"entry": "network-lan-0123456789"})
+    return FakeManager(inventory=Inventory(devices=(device,)), answers=answers)
+
+
+@pytest.fixture
+async def lan(node_of):
+    lan = Lan(node_of(manager()))
+    assert await lan.prepare("first") == ""
+    return lan
+
+
+@pytest.mark.parametrize("access", [OTHERS, SELECTED], ids=["list", "selector"])
+@pytest.mark.parametrize("restarts", [False, True])
+async def test_the_next_pod_waits_until_its_namespace_is_admitted_again(lan, access, restarts):
+    first, waiting = await lan.start("first"), await lan.start("next")
+    lan.close(access)
+    if restarts:
+        await lan.restart()
+    await lan.stop(first)
+    await lan.node.clock.advance(60)
+    assert lan.holders == []
+    assert REFUSAL in await gate(lan.node, waiting)
+    assert REFUSAL in lan.node.events.events[-1].message
+    assert "payroll" not in str(lan.node.events.events)
+
+    lan.close(replace(access, names=("default",)) if access is OTHERS else access)
+    lan.node.source.labels = {"team": "payroll"}
+    await lan.node.clock.advance(10)
+    assert (lan.holders, await gate(lan.node, waiting)) == (["next"], None)
+
+
+async def test_a_pod_that_the_claim_was_prepared_for_is_checked_once_another_has_had_the_link(node_of):
+    lan = Lan(node_of(manager()))
+    await lan.prepare("first", "next")
+    lan.close()
+    first = await lan.start("first")
+    await lan.start("next")
+    assert lan.holders == ["first"]
+    await lan.stop(first)
+    assert lan.holders == []
+
+
+async def test_a_new_sandbox_of_the_same_pod_gets_the_link_although_a_refused_pod_has_waited_longer(lan):
+    first = await lan.start("first")
+    await lan.start("next")
+    lan.close()
+    await lan.stop(first)
+    await lan.start("first", 2)
+    assert lan.holders == ["first"]
+
+
+@pytest.mark.parametrize("is_of_0_1_9", [False, True])
+async def test_a_pod_that_the_link_has_passed_to_keeps_it_after_a_reboot(lan, is_of_0_1_9):
+    await lan.stop(await lan.start("first"))
+    await lan.start("next")
+    if is_of_0_1_9:
+        lan.node.ledger.put_allocations([replace(row, admitted_pods=None) for row in lan.node.ledger.allocations()])
+        await lan.restart()
+    lan.close()
+
+    await lan.restart("b2")
+    assert REFUSAL in await lan.prepare("first")
+    assert await lan.prepare("first", "next") == ""
+    await lan.start("first", 2)
+    await lan.start("next", 2)
+    assert lan.holders == ["next"]
+
+
+async def test_a_claim_that_is_prepared_anew_is_checked_then_and_at_the_attach(lan):
+    first = await lan.start("first")
+    await lan.report(lan.node.ledger.allocations())
+    await lan.stop(first)
+    await lan.node.unprepare(lan.claim)
+    lan.close()
+    assert REFUSAL in await lan.prepare("next")
+
+    lan.node.agent.closed_networks.clear()
+    assert await lan.prepare("next") == ""
+    lan.close()
+    await lan.restart()
+    await lan.start("next")
+    assert lan.holders == []
+
+
+async def test_the_next_pod_starts_after_a_second_without_the_record(lan):
+    await lan.stop(await lan.start("first"))
+    lan.close()
+    lan.node.agent.has_records.clear()
+    await lan.start("next")
+    assert lan.holders == ["next"]
+
+
+@pytest.mark.parametrize(("was_refused", "holders"), [(False, ["next"]), (True, [])])
+async def test_without_the_labels_the_next_pod_starts_unless_it_was_refused_already(lan, was_refused, holders):
+    first = await lan.start("first")
+    await lan.start("next")
+    lan.close(SELECTED)
+    lan.node.source.away = not was_refused
+    await lan.stop(first)
+    lan.node.source.away = True
+    await lan.node.clock.advance(60)
+    assert lan.holders == holders
+
+
+@pytest.mark.parametrize(
+    ("first", "target", "holders"),
+    [
+        (GUEST, TARGET, ["next"]),
+        ({}, TARGET, []),
+        (GUEST, GUEST, []),
+        (GUEST, TARGET | {"kubevirt.io/created-by": "instance-2"}, []),
+    ],
+    ids=["migration", "forged labels", "no migration", "another guest"],
+)
+async def test_only_the_guest_that_has_the_link_may_migrate(lan, first, target, holders):
+    source = await lan.start("first", labels=first)
+    lan.close()
+    await lan.start("next", labels=target)
+    await lan.stop(source)
+    assert lan.holders == holders
+
+
+async def test_a_device_without_a_link_is_refused_to_the_containers_of_a_further_pod(node_of):
+    lan = Lan(node_of(manager(setup_device=lambda *_: Prepared())))
+    await lan.prepare("first")
+    first, admitted = await lan.start("first"), await lan.start("next")
+    assert await gate(lan.node, admitted) is None
+
+    lan.close()
+    lan.node.source.pods["a-late"] = {"a"}
+    late = await lan.start("late")
+    assert [await gate(lan.node, first), await gate(lan.node, admitted)] == [None, None]
+    assert REFUSAL in await gate(lan.node, late)
+    (row,) = lan.node.ledger.allocations()
+    assert row.admitted == AdmittedPods(uids=("a-first-uid", "a-next-uid"))

@@ -1,0 +1,50 @@
+"""The rule against the tags of closed VLANs, on real frames."""
+
+import pytest
+
+from dragoman_kit.pod import drop_vlan_tags
+from dragoman_testkit import netns
+from tests.policy import frames, vlan_tags
+from tests.policy.vlan_tags import ALL, CLOSED, PASSING, SENDERS
+from tests.support.iproute import ip
+
+pytestmark = pytest.mark.kernel
+
+
+@pytest.fixture(params=["macvlan", "veth"])
+def link(request):
+    """Yield a pod's namespace with the link ``net1``, and a function that returns which of its frames arrive."""
+    with netns.pod() as pod, netns.pod() as node:
+        with node.entered():
+            if request.param == "veth":
+                ip(f"link add wire up type veth peer name net1 netns {pod.netns.path}")
+            else:
+                ip("link add wire up type veth peer name eth1", "link set eth1 up")
+                ip(f"link add net1 link eth1 netns {pod.netns.path} type macvlan mode bridge")
+        with pod.entered():
+            ip("link set net1 up")
+        yield pod.netns, lambda *send: vlan_tags.arrivals((pod.netns.path, "net1"), (node.netns.path, "wire"), *send)
+
+
+def test_no_packet_socket_sends_the_tag_until_the_rule_is_removed(link):
+    pod, arrivals = link
+    drop_vlan_tags(pod, "net1", [7, CLOSED, 4094])
+    assert [arrivals(send) for send in SENDERS] == [PASSING] * len(SENDERS)
+
+    drop_vlan_tags(pod, "net1", [])
+    assert arrivals() == ALL
+
+
+def test_the_vlans_replace_the_earlier_ones_and_can_be_all(link):
+    pod, arrivals = link
+    drop_vlan_tags(pod, "net1", range(1, 4095))
+    assert arrivals() == {"no tag", "a priority tag"}
+
+    drop_vlan_tags(pod, "net1", [7])
+    assert arrivals() == ALL - {"behind two priority tags"}
+
+
+def test_af_xdp_gets_past_the_rule_as_the_manual_says(link):
+    pod, arrivals = link
+    drop_vlan_tags(pod, "net1", [CLOSED])
+    assert arrivals(frames.xdp_socket) == ALL
