@@ -93,6 +93,27 @@ def test_the_metadata_of_the_page_has_the_queue_length_of_the_claim(tmp_path):
         assert bench.describe("device_metadata", record).attributes["queueLength"] == 50
 
 
+@pytest.mark.kernel
+def test_the_stacked_manager_of_the_page_shares_one_device_and_creates_a_macvtap_link(tmp_path):
+    names = names_of("writing-a-manager.md", "class Taps(")
+    settings = names["TapSettings"](ifaces=(names["TapParent"](name="lan", parent_if_name="br0"),))
+
+    with netns.private_host(), Netlink() as netlink:
+        netlink.add_link("br0", "bridge", address="02:00:00:00:00:01")
+        parent = netlink.link("br0").index
+        netlink.set_link(parent, up=True)
+        try:
+            netlink.add_link("probe", "macvtap", link=parent)
+        except OSError:
+            pytest.skip("the kernel has no macvtap links")
+        bench = Bench.of(names["plugin"], settings, tmp_path, 60)
+        (device,) = bench.scan().devices
+        link = netlink.link(bench.prepare(allocate(device, Parameters())).plan["name"])
+
+    assert device.allow_multiple_allocations
+    assert (link.kind, link.lower) == ("macvtap", parent)
+
+
 def test_the_check_of_the_page_finds_a_port_that_is_used_twice() -> None:
     names = names_of("writers-controllers-commands.md", "def check_uplinks")
     added: list[Any] = []

@@ -113,7 +113,7 @@ def _unread_sections(
         package_remark = package_note(part, key)  # names the standard package that reads this key, or is empty
         is_standard_manager = bool(package_remark) and part == MANAGER_PART
         advice = how_to_install(PACKAGES.get(f"{part}.{key}", ""), in_pod=bool(settings.pod_uid))
-        advice += ", or correct the key"
+        advice += ", or correct or remove the key"
         if unimported and not is_standard_manager:
             advice += f", unless it belongs to a plugin that is blocked or failed: {some(unimported)}"
 

@@ -26,7 +26,9 @@ _ADVICE: Final = {
     "MtuTooLarge": "raise that MTU, or lower the Network's mtu",
     "FeatureGateOff": "turn that feature gate on",
     "InvalidSpec": "correct the Network",
-    MANAGER_MISSING: "correct its type, or install the plugin; 'dragoman plugins' in the controller's pod shows errors",
+    MANAGER_MISSING: (
+        "correct its type, or install or enable the plugin; 'dragoman plugins' in the controller's pod shows errors"
+    ),
 }
 
 
