@@ -44,6 +44,17 @@ def test_the_vlans_replace_the_earlier_ones_and_can_be_all(link):
     assert arrivals() == ALL - {"behind two priority tags"}
 
 
+def test_two_links_whose_names_have_the_same_short_hash_get_a_rule_each():
+    names = "n18622", "n41826"  # Their SHA-256 begins with the same eight digits.
+    with netns.pod() as pod:
+        for name in names:
+            with pod.entered():
+                ip(f"link add {name} up type veth peer name {name}-wire", f"link set {name}-wire up")
+            drop_vlan_tags(pod.netns, name, [CLOSED])
+        path = pod.netns.path
+        assert [vlan_tags.arrivals((path, name), (path, f"{name}-wire")) for name in names] == [PASSING, PASSING]
+
+
 def test_af_xdp_gets_past_the_rule_as_the_manual_says(link):
     pod, arrivals = link
     drop_vlan_tags(pod, "net1", [CLOSED])

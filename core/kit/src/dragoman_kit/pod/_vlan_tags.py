@@ -40,6 +40,8 @@ def drop_vlan_tags(target: Netns, interface: str, vlans: Collection[int]) -> Non
 
     Without ``vlans``, the rules are removed. From Linux 6.16 on, the link need not exist yet.
     """
+    # A tenant may choose the names of a pod's links, and could find two with the same short hash.
+    name = f"dragoman-vlans-{tags.digest(interface, 32)}"
     with (
         step(f"filter the VLAN tags of link {interface}"),
         netns.opened(target) as handle,
@@ -47,7 +49,7 @@ def drop_vlan_tags(target: Netns, interface: str, vlans: Collection[int]) -> Non
     ):
         try:
             with contextlib.closing(nfnetlink.connect()) as netlink:
-                _write(Table(netlink, "netdev", f"dragoman-vlans-{tags.digest(interface, 8)}"), interface, vlans)
+                _write(Table(netlink, "netdev", name), interface, vlans)
         except OSError as error:
             if error.errno not in _UNSUPPORTED:
                 raise
