@@ -14,7 +14,7 @@ from tests.e2e.setups.networks import network, pod
 from tests.policy import vlan_tags
 from tests.policy.packets import run
 from tests.policy.vlan_tags import ALL, CLOSED, PASSING
-from tests.support import forks
+from tests.support import forks, kubevirt
 from tests.support.iproute import ip
 
 pytestmark = pytest.mark.variation
@@ -47,9 +47,9 @@ async def arrivals(harness, name, link="lan"):
     return await asyncio.to_thread(vlan_tags.arrivals, source, wire)
 
 
-async def until_arriving(harness, name, expected):
+async def until_arriving(harness, name, expected, link="lan"):
     async def is_expected():
-        return await arrivals(harness, name) == expected
+        return await arrivals(harness, name, link) == expected
 
     await eventually(is_expected, f"{len(expected)} frames of {name} arrive", pause=0.5)
 
@@ -70,7 +70,10 @@ async def test_an_untagged_pod_sends_no_tag_of_a_vlan_while_that_is_closed(make_
 
         harness.apply(admin, guest, labelled)
         await harness.running("admin", "guest", "labelled")
-        assert [await arrivals(harness, name) for name in ("admin", "guest", "labelled")] == [ALL, ALL, PASSING]
+        assert await arrivals(harness, "admin") == ALL
+        assert [await arrivals(harness, name) for name in ("guest", "labelled")] == [PASSING, PASSING]
+        taken = await asyncio.to_thread(kubevirt.take_link, kubevirt.Namespace(harness.node.pods.netns("guest")), "lan")
+        await until_arriving(harness, "guest", ALL, taken.port)
 
         run(harness.node.pods.netns("early"), "ip", "link", "delete", "lan")
         await harness.until(lambda: harness.events("early", "DeviceLost"), "the link is lost")

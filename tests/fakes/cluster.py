@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from dragoman.model.claims.claim import Claim, ClaimRef, NodeClaimsRead, PodDevice, StatusEntry
+from dragoman.model.claims.closed_vlans import MayTag
 from dragoman.model.claims.forwarding import MayRoute
 from dragoman.model.claims.sandboxes import PodRef
 from dragoman.model.claims.status import ClaimStatus, Event, WrittenClaim
@@ -29,7 +30,7 @@ class MemoryClaims:
         self.unreadable: set[str] = set()
         self.drivers: set[str] = set()
         self.labels: dict[str, str] = {}
-        self.tagging: set[str] = set()
+        self.tagging: dict[str, MayTag] = {}
 
     def put(self, claim: Claim) -> None:
         """Create or replace a claim."""
@@ -79,10 +80,10 @@ class MemoryClaims:
         """Allow nothing: these pods have no spec."""
         return MayRoute()
 
-    async def may_tag(self, ref: PodRef) -> bool:
-        """Return whether the pod is in ``tagging``."""
+    async def may_tag(self, ref: PodRef) -> MayTag:
+        """Return what ``tagging`` has for the pod."""
         await self.of_pod(ref)
-        return ref.name in self.tagging
+        return self.tagging.get(ref.name, MayTag.NO)
 
     async def watch_pods(self) -> None:
         """Return at once: ``of_pod`` needs no watch."""

@@ -58,6 +58,8 @@ class MemoryLinks:
         self.host_paths: set[str] = set()
         """The paths of ``namespaces`` that lead to the host's."""
         self.user_paths: set[str] = set()
+        self.taken_by_guests: set[str] = set()
+        """The identities of such links."""
         self.auto = True
         self.blind = False
         self._watchers: list[Callable[[Callable[[str], bool]], None]] = []
@@ -142,11 +144,11 @@ class MemoryLinks:
         return {"name": link.name, "identity": link.identity, "partial": True}, Attached(interface=name)
 
     async def find_attached(self, record: Record) -> LinkInPod:
-        """Find a link by its identity or its name. No guest takes these links."""
+        """Find a link by its identity or its name."""
         assert record.netns is not None
         target = record.prepared.target if record.prepared else None
         if isinstance(target, Link) and (found := await self.find_inside(target, record.netns)):
-            return LinkInPod(seen=found[1])
+            return LinkInPod(seen=found[1], taken_by_guest=target.identity in self.taken_by_guests)
         has_name = record.attached and record.attached.interface in self.namespaces[record.netns.path]
         return LinkInPod(seen=record.attached if has_name else None)
 

@@ -113,6 +113,21 @@ async def test_a_pod_that_the_claim_was_prepared_for_is_checked_once_another_has
     assert lan.holders == []
 
 
+async def test_a_claim_of_a_pod_group_passes_to_no_further_member(node_of):
+    lan = Lan(node_of(manager()))
+    group = replace(pod_consumer("team"), resource="podgroups")
+    lan.node.source.put(replace(lan.claim, reserved_for=(group,)))
+    assert (await lan.node.prepare(lan.claim)).error == ""
+    first = await lan.start("first")
+    lan.close()
+    waiting = await lan.start("next")
+    assert lan.holders == ["first"]
+
+    await lan.stop(first)
+    assert lan.holders == []
+    assert REFUSAL in await gate(lan.node, waiting)
+
+
 async def test_a_new_sandbox_of_the_same_pod_gets_the_link_although_a_refused_pod_has_waited_longer(lan):
     first = await lan.start("first")
     await lan.start("next")

@@ -4,6 +4,7 @@ from dataclasses import dataclass, replace
 
 import pytest
 
+from dragoman.model.claims.closed_vlans import MayTag
 from dragoman.status.claim_problems import ClaimProblems
 from dragoman_hookspecs import COMMON_PARAMETERS, AllocatedNetwork, Device, DeviceError, Inventory
 from tests.fakes.hooks import FakeManager
@@ -80,7 +81,7 @@ async def test_other_links_cost_no_call_and_no_lookup(world, parent, pod):
 
 
 async def test_a_pod_that_may_tag_is_spared_as_soon_as_that_is_known(world):
-    world.node.source.tagging, world.node.source.pods_away = {"a-pod"}, True
+    world.node.source.tagging, world.node.source.pods_away = {"a-pod": MayTag.YES}, True
     await start_pod(world)
     await world.node.clock.advance(10)
     assert dropped(world) == (100,)
@@ -88,6 +89,21 @@ async def test_a_pod_that_may_tag_is_spared_as_soon_as_that_is_known(world):
     world.node.source.pods_away = False
     await world.node.clock.advance(30)
     assert dropped(world) == ()
+
+
+async def test_a_pod_that_claims_to_run_a_guest_is_spared_only_once_the_guest_has_taken_the_link(world):
+    world.node.source.tagging = {"a-pod": MayTag.ONCE_TAKEN}
+    await start_pod(world)
+    await world.node.clock.advance(60)
+    assert (len(world.calls), dropped(world)) == (1, (100,))
+
+    world.node.links.taken_by_guests.add("tag:link")
+    await world.node.clock.advance(3)
+    assert (len(world.calls), dropped(world)) == (2, ())
+
+    await world.start(**PLUGIN)
+    await world.node.clock.advance(60)
+    assert (len(world.calls), dropped(world)) == (3, ())
 
 
 async def test_a_link_that_returns_to_running_containers_is_filtered_before_it_enters(world):

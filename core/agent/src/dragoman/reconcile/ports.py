@@ -8,6 +8,7 @@ from typing import Protocol
 
 from dragoman.model.allocations.records import AllocationKey
 from dragoman.model.claims.claim import Claim, ClaimRef, NodeClaimsRead, PodDevice
+from dragoman.model.claims.closed_vlans import MayTag
 from dragoman.model.claims.forwarding import MayRoute
 from dragoman.model.claims.sandboxes import LinkInPod, PodRef
 from dragoman.model.claims.status import ClaimStatus, Event, WrittenClaim
@@ -40,8 +41,8 @@ class NodeClaims(Protocol):
     async def may_route(self, ref: PodRef) -> MayRoute:
         """Return the IP versions that a pod's spec lets it route."""
 
-    async def may_tag(self, ref: PodRef) -> bool:
-        """Return whether a pod runs a virtual machine or has ``NET_ADMIN``, and so may send any VLAN tag."""
+    async def may_tag(self, ref: PodRef) -> MayTag:
+        """Return whether a pod's spec and owner let it send any VLAN tag."""
 
     async def watch_pods(self) -> None:
         """Follow the node's pods until cancelled, so that ``of_pod`` rarely needs a request. Never raises."""

@@ -1,7 +1,8 @@
 """Has a link plugin keep the pods of untagged Networks out of the closed VLANs of their parent.
 
-The plugin's rule follows the closed VLANs while the pod runs. A link with ``vlanTrunk``, a guest and a pod with
-``NET_ADMIN`` get none, because tags are their business.
+The plugin's rule follows the closed VLANs while the pod runs. A link with ``vlanTrunk`` and a pod with ``NET_ADMIN``
+get none, because tags are their business. A guest's pod has the rule until KubeVirt has taken the link for the guest.
+That needs ``NET_ADMIN``, and so a tenant cannot imitate it, as it can the pod's labels and owner.
 
 The plugin does not run among the attach's steps, and the ledger stores nothing of it. So its failure neither holds a
 pod back nor makes a device unhealthy, and an agent that lacks the plugin has nothing to undo. The rule ends with the
@@ -17,7 +18,7 @@ from loguru import logger
 from dragoman.aio.clock import wait_for
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.claims import closed_vlans
-from dragoman.model.claims.closed_vlans import TagFilter
+from dragoman.model.claims.closed_vlans import MayTag, TagFilter
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.reconcile import link_steps
 from dragoman.reconcile.context import EngineContext
@@ -44,13 +45,13 @@ async def after_move(context: EngineContext, row: AllocationRow, attachment: Att
     if not (vlans := _closed_vlans(context, row)) or not _is_untagged(context, row):
         return
     try:
-        is_spared = await wait_for(context.clock, _LOOKUP_TIMEOUT, context.node_claims.may_tag(attachment.sandbox.pod))
+        may_tag = await wait_for(context.clock, _LOOKUP_TIMEOUT, context.node_claims.may_tag(attachment.sandbox.pod))
     except TimeoutError, DragomanError:
         # Most pods are not spared. The next update finds out, and removes the rule if this one is.
-        await _write(context, row, attachment, vlans, is_spared=False)
+        await _write(context, row, attachment, vlans, MayTag.NO)
         context.tag_filters[attachment.key].retry_at = context.clock.monotonic()
     else:
-        await _write(context, row, attachment, vlans, is_spared=is_spared)
+        await _write(context, row, attachment, vlans, may_tag)
 
 
 class TagFilters:
@@ -61,7 +62,7 @@ class TagFilters:
         self._links = RowCache(context.ledger, partial(_untagged_link, context))
 
     async def update(self) -> None:
-        """Write the rules whose VLANs have changed, and those that are due for a retry."""
+        """Write the rules whose VLANs have changed or that are due for a retry, and remove those of guests."""
         context, filters = self._context, self._context.tag_filters
         for key in list(filters):
             if key.sandbox_id not in context.sandboxes.running and not context.ledger.attachments_in(key.sandbox_id):
@@ -72,17 +73,19 @@ class TagFilters:
                 continue  # It has moved during this update.
             vlans, known = _closed_vlans(context, row), filters.setdefault(attachment.key, TagFilter())
             is_due = known.retry_at is not None and context.clock.monotonic() >= known.retry_at
-            if vlans == known.vlans and not is_due:
+            is_current = vlans == known.vlans and not is_due
+            if is_current and not known.awaits_guest:
                 continue
             try:
-                is_spared = bool(vlans) and await context.node_claims.may_tag(attachment.sandbox.pod)
+                may_tag = await _may_tag(context, row, attachment) if vlans else MayTag.NO
             except DragomanError as error:
                 # A running pod may depend on its tags, so it keeps the rule that it has, or stays without one.
                 logger.bind(pod=attachment.sandbox.label).debug("the closed VLANs have to wait: {}", error)
                 known.vlans = vlans
                 _retry_later(context, known)
             else:
-                await _write(context, row, attachment, vlans, is_spared=is_spared)
+                if not is_current or may_tag is not MayTag.ONCE_TAKEN:
+                    await _write(context, row, attachment, vlans, may_tag)
 
     def failures(self) -> Iterator[tuple[Sandbox, str]]:
         """Yield the sandboxes whose rule could not be loaded, each with the reason."""
@@ -91,11 +94,19 @@ class TagFilters:
                 yield attachment.sandbox, known.error
 
 
+async def _may_tag(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> MayTag:
+    may_tag = await context.node_claims.may_tag(attachment.sandbox.pod)
+    if may_tag is not MayTag.ONCE_TAKEN:
+        return may_tag
+    link = await context.links.find_attached(context.record(row, attachment))
+    return MayTag.YES if link.taken_by_guest else may_tag
+
+
 async def _write(
-    context: EngineContext, row: AllocationRow, attachment: AttachmentRow, vlans: frozenset[int], *, is_spared: bool
+    context: EngineContext, row: AllocationRow, attachment: AttachmentRow, vlans: frozenset[int], may_tag: MayTag
 ) -> None:
     """Call the plugin, and note the outcome."""
-    hooks, dropped = context.hooks.link_plugins, () if is_spared else tuple(sorted(vlans))
+    hooks, dropped = context.hooks.link_plugins, () if may_tag is MayTag.YES else tuple(sorted(vlans))
     error = ""
     try:
         if plugin := hooks.for_closed_vlans():
@@ -108,6 +119,7 @@ async def _write(
 
     known = context.tag_filters.setdefault(attachment.key, TagFilter())
     known.vlans, known.error, known.retry_at = vlans, error if dropped else "", None
+    known.awaits_guest = may_tag is MayTag.ONCE_TAKEN
     if error:
         _retry_later(context, known)
     else:

@@ -22,6 +22,7 @@ from dragoman.kube.client.retry import with_retries
 from dragoman.kube.client.watch import WatchEvent, watch_query
 from dragoman.model.claims import forwarding
 from dragoman.model.claims.claim import Claim, NodeClaimsRead
+from dragoman.model.claims.closed_vlans import MayTag
 from dragoman.model.claims.sandboxes import PodRef
 from dragoman.model.errors import ClaimNotFound, Refused, Unavailable
 from dragoman_hookspecs import api_path, field_selector
@@ -97,7 +98,7 @@ class Summary(NamedTuple):
 
     claim_names: set[str]
     may_route: forwarding.MayRoute
-    may_tag: bool
+    may_tag: MayTag
 
 
 class Status(msgspec.Struct, rename="camel"):
@@ -123,7 +124,7 @@ class Meta(msgspec.Struct, rename="camel"):
 
     @property
     def is_of_guest(self) -> bool:
-        """Whether a KubeVirt instance owns the pod."""
+        """Whether the pod names a KubeVirt instance as its owner."""
         kinds = ((owner.api_version.partition("/")[0], owner.kind) for owner in self.owner_references or ())
         return ("kubevirt.io", "VirtualMachineInstance") in kinds
 
@@ -158,7 +159,10 @@ class Pod(msgspec.Struct):
         may_route = forwarding.MayRoute(
             ipv4=any(each.ipv4 for each in allowed), ipv6=any(each.ipv6 for each in allowed)
         )
-        may_tag = self.metadata.is_of_guest or any(context.has_net_admin for context in contexts if context)
+        if any(context.has_net_admin for context in contexts if context):
+            may_tag = MayTag.YES
+        else:
+            may_tag = MayTag.ONCE_TAKEN if self.metadata.is_of_guest else MayTag.NO
         return Summary({name for _, name in self.claims()}, may_route, may_tag)
 
 
@@ -247,10 +251,10 @@ class NodeClaimReader:
         summary = await self._summary(ref)
         return summary.may_route if summary else forwarding.MayRoute()
 
-    async def may_tag(self, ref: PodRef) -> bool:
-        """Return whether a pod runs a virtual machine or has ``NET_ADMIN``. Raises like ``of_pod``."""
+    async def may_tag(self, ref: PodRef) -> MayTag:
+        """Return whether a pod's spec and owner let it send any VLAN tag. Raises like ``of_pod``."""
         summary = await self._summary(ref)
-        return summary is not None and summary.may_tag
+        return summary.may_tag if summary else MayTag.NO
 
     async def _summary(self, ref: PodRef) -> Summary | None:
         if known := self._watched.get(ref.uid, self._requested.get(ref.uid)):

@@ -12,6 +12,7 @@ links that its devices depend on, such as a bridge's uplink:
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
+from enum import Enum, auto
 
 from dragoman_hookspecs import Device
 from dragoman_kit.annotations import ClosedWire
@@ -21,12 +22,23 @@ type ClosedVlans = Mapping[str, frozenset[int]]
 """By the name of a link of the node."""
 
 
+class MayTag(Enum):
+    """Whether a pod may send any VLAN tag."""
+
+    NO = auto()
+    ONCE_TAKEN = auto()
+    """It names a KubeVirt instance as its owner. Any tenant can write that, so a guest must take the link first."""
+    YES = auto()
+
+
 @dataclass(slots=True, kw_only=True)
 class TagFilter:
     """What is known of the rule on one link in a pod."""
 
     vlans: frozenset[int] | None = None
     """The closed VLANs that it was last written for. None if an earlier run of the agent may have written it."""
+    awaits_guest: bool = False
+    """It is to be removed once a guest has taken the link."""
     error: str = ""
     """Why it could not be loaded."""
     retry_at: float | None = None
