@@ -59,7 +59,7 @@ async def _check_new_claim(context: EngineContext, claim: Claim) -> None:
     labels = await context.claims.namespace_labels(namespace)
     for device_class, access in undecided:
         if not access.admits(namespace, labels):
-            raise _refusal(namespace, device_class)
+            raise _refusal(namespace, device_class, "gives the namespace access by a label")
 
 
 def _is_own_parameter(context: EngineContext, device: str) -> bool:
@@ -163,10 +163,9 @@ async def _check_networks(
     for network, access in rules.items():
         is_known = namespace in last_labels or not access.needs_labels(namespace)
         if is_known and not access.admits(namespace, last_labels.get(namespace, {})):
-            raise _refusal(namespace, network)
+            raise _refusal(namespace, network, "admits the namespace")
 
 
-def _refusal(namespace: str, device_class: str) -> UnusableClaim:
-    return UnusableClaim(
-        f"namespace {namespace} may not use {device_class}; the pod starts once an administrator admits the namespace"
-    )
+def _refusal(namespace: str, device_class: str, remedy: str) -> UnusableClaim:
+    refusal = f"namespace {namespace} may not use {device_class}"
+    return UnusableClaim(f"{refusal}; the pod starts once an administrator {remedy}")
