@@ -11,6 +11,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from dragoman.model.allocations import codec
+from dragoman.model.allocations.admitted_pods import AdmittedPods
 from dragoman.model.allocations.records import (
     AllocationKey,
     AllocationRow,
@@ -125,6 +126,7 @@ allocation_rows = full(
     safeguards=st.none() | st.builds(Safeguards, probe=st.booleans(), no_advertised_default=st.booleans()),
     joined_requests=st.lists(st.text(max_size=8), max_size=2).map(tuple),
     conflicts=st.dictionaries(words, words, max_size=2),
+    admitted_pods=st.none() | full(AdmittedPods, uids=some(words), guest=maybe),
     single_spec=st.booleans(),
     allocation_digest=words,
     new_share_id=words,
