@@ -143,7 +143,7 @@ class Checker:
             await self._end(holder)
 
             def error(pod=pod):
-                told = self._pods.refusal(pod)
+                told = self._pods.refusal(pod) + self._pods.why_not_attached(pod)
                 is_decided = self._pods.is_running(pod) or (is_removed and "may not use" in told)
                 return not is_decided and f"rule 1: {pod.name} waits for its named claim, and is told {told!r}"
 

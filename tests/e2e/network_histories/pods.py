@@ -90,6 +90,10 @@ class Pods:
             return " ".join(each.get("message", "") for each in self._body(pod).get("status", {}).get("conditions", ()))
         return " ".join(event["message"] for event in self._events(pod) if event["reason"].startswith("Failed"))
 
+    def why_not_attached(self, pod):
+        """Return what the agent says about a pod whose claim the kubelet has prepared already."""
+        return " ".join(event["message"] for event in self._events(pod) if event["reason"] == "DeviceNotAttached")
+
     async def tried(self, pod):
         """Wait until a pod runs or is refused, or is placed if it is held."""
 
