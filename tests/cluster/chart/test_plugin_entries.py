@@ -29,7 +29,9 @@ def host_access(objects, name=AGENT):
 def test_an_image_alone_grants_nothing(plain):
     objects = render({"plugins.netdev2.image": "tty:1"})
 
-    assert {name for name in objects if objects[name] != plain.get(name)} == {AGENT, CONTROLLER}
+    # Admission learns that the name is no misspelling of netdev.
+    changed = {AGENT, CONTROLLER, "ValidatingAdmissionPolicy/dragoman-network-spec"}
+    assert {name for name in objects if objects[name] != plain.get(name)} == changed
     for name in (AGENT, CONTROLLER):
         assert host_access(objects, name) == host_access(plain, name)
 
