@@ -126,7 +126,7 @@ def test_a_port_has_no_option_that_its_claim_did_not_ask_for(host, tmp_path):
     assert (options["hairpin"], options["isolated"], ip("link show br0")[0]["promiscuity"]) == (False, False, 0)
     with netns.pod() as pod:
         assert bench.attach(record, pod.netns).attached.mac == "02:00:00:00:00:07"
-    assert bench.verify(record)[0].drift == ()
+        assert bench.verify(record)[0].drift == ()
 
 
 def test_a_port_is_repaired_before_its_link_enters_the_pod(node_bridge, tmp_path):
