@@ -23,8 +23,9 @@ from dragoman.model.claims.policy import Policy
 from dragoman.standard.managers import NOT_MISSPELLINGS
 from dragoman_hookspecs import DeviceManager, JsonObject, Parameters, rules
 from dragoman_kit import namespace_access, schema
+from dragoman_kit.pools.fixed import MAX_FAILOVER_SECONDS
 from dragoman_kit.pools.spec import PoolSpec
-from dragoman_network.spec import ENTRY_LISTS, MAX_ITEMS, SHORT_FORMS, TYPES, NetworkSpec
+from dragoman_network.spec import ENTRY_LISTS, FAILOVER_NEEDS_FIXED, MAX_ITEMS, SHORT_FORMS, TYPES, NetworkSpec
 
 _SPEC: Final = Place(value="s", path="spec", parameter="")
 _SHOWN_MISTAKES: Final = 5
@@ -95,6 +96,14 @@ _RULES: Final = (
     ("groupBy", f"{_has('groupBy')} && !{_has('groups')}", "needs groups"),
     ("stable", f"{_is_true('stable')} && {_GROUPS_HAVE_RANGES}", "cannot be combined with ranges in groups"),
     ("fixed", f"{_has('fixed')} && {_GROUPS_HAVE_RANGES}", "cannot be combined with ranges in groups"),
+    (
+        "failoverSeconds",
+        f"{_has('failoverSeconds')} && type(s.failoverSeconds) != list && type(s.failoverSeconds) != map && "
+        'string(s.failoverSeconds).matches("^-?[0-9]+$") && '
+        f"(double(s.failoverSeconds) < 1.0 || double(s.failoverSeconds) > {MAX_FAILOVER_SECONDS}.0)",
+        f"must be between 1 and {MAX_FAILOVER_SECONDS}; for no failover, remove the key",
+    ),
+    ("failoverSeconds", f"{_has('failoverSeconds')} && !{_has('fixed')}", FAILOVER_NEEDS_FIXED),
     ("podIfName", f'{_has("podIfName")} && s.podIfName == "eth0"', "every pod has eth0 already; choose another name"),
     (
         "podIfName",

@@ -111,6 +111,12 @@ def test_the_fields_of_a_wanted_record_join_those_of_the_stored_one():
     assert with_fields_of(merged, annotated({})) == merged
 
 
+def test_a_field_from_the_spec_goes_if_the_wanted_record_lacks_it():
+    assert with_fields_of(recorded(failoverSeconds=3), annotated({})) == annotated({})
+    merged = with_fields_of(recorded(a=1, failoverSeconds=3), annotated({}))
+    assert json.loads(merged["metadata"]["annotations"][RECORD]) == {"retired": "", "a": 1}
+
+
 @pytest.mark.parametrize(
     "body",
     [

@@ -33,7 +33,10 @@ VFS = {"type": "sriov", "parent": "", "selectors": [{"drivers": ["ice"]}]}
 BINDING = "ValidatingAdmissionPolicyBinding/dragoman-network-spec"
 SAMPLES = [None, "", 0, 1, "1", 1500.0, True, "Off", [], {}, "eth1", "192.0.2.1", "192.0.2.0/24", "10G", {"a": 1}]
 RACK = {"values": ["a"], "parent": "eth2", "ranges": ["198.51.100.0/24"]}
+FIXED = {"fixed": [{"namespace": "infra", "addresses": ["192.0.2.53"]}]}
 GOOD = [
+    FIXED | {"failoverSeconds": 1},
+    FIXED | {"failoverSeconds": "3600"},
     {"parent": "", "ranges": [], "gateways": ["198.51.100.1"], "groupBy": "rack", "groups": [RACK]},
     {"vlan": "100", "mtu": "1400", "stable": "Yes", "dhcp": 0, "podIfName": ""},
     {"mtu": None, "vfCount": None, "entryList": ""},
@@ -101,6 +104,10 @@ BAD = {
     "spec.groupBy: is required": {"groups": [RACK]},
     "spec.groups.vlan: is not a known key": {"groupBy": "rack", "groups": [RACK | {"vlan": 7}]},
     "spec.stable: cannot be combined": {"groupBy": "rack", "groups": [RACK], "stable": True},
+    "spec.failoverSeconds: needs fixed": {"failoverSeconds": 3},
+    "spec.failoverSeconds: must be between 1 and 3600": FIXED | {"failoverSeconds": 0},
+    "for no failover, remove the key": FIXED | {"failoverSeconds": "3601"},
+    "spec.failoverSeconds: must be a whole number": FIXED | {"failoverSeconds": [3]},
     "spec.vfCount: needs type: sriov": {"vfCount": 4},
     "spec.podIfName: every pod has eth0": {"podIfName": "eth0"},
 }

@@ -25,6 +25,7 @@ ENTRY_LISTS: Final = {
 }
 """The standard types, each with the list in its manager's settings that a Network adds to."""
 TYPES: Final = f"one of {', '.join(ENTRY_LISTS)}, or the key of a plugin's manager"
+FAILOVER_NEEDS_FIXED: Final = "needs fixed, because only fixed addresses fail over; add an item, or remove the key"
 _MANAGER_KEY: Final = re.compile(r"[\w-]+", re.ASCII)
 
 _MAX_EXCLUSIONS: Final = 256
@@ -114,6 +115,9 @@ class NetworkSpec:
     """`true` keeps the addresses of a StatefulSet's pod, a DaemonSet's pod on its node, or a named claim."""
     fixed: tuple[FixedSpec, ...] = ()
     """Addresses that only certain pods get, in place of one from `ranges`. The first item that matches a pod counts."""
+    failover_seconds: int | None = None
+    """Lets further pods stand by for an item of `fixed` that has one pod's addresses. These move to a ready standby
+    when their pod has been unready, or has had a dead link, for this many seconds (1 to 3600)."""
     dhcp: bool = False
     """`true` takes the IPv4 address from the network's DHCP server."""
     routes: tuple[NetworkRoute, ...] = ()
@@ -240,11 +244,18 @@ class NetworkSpec:
             yield "vlan", f"must be between 1 and 4094, not {self.vlan}; for the untagged network, remove the key"
         if self.vf_count is not None and not 1 <= self.vf_count <= 65535:
             yield "vfCount", f"must be between 1 and 65535, not {self.vf_count}"
+        if self.failover_seconds is not None:
+            yield "failoverSeconds", self._failover_error(self.failover_seconds)
         for index, selector in enumerate(self.selectors):
             yield f"selectors[{index}]", None if selector else "is empty, which would match every link"
         for index, namespace in enumerate(self.namespaces):
             yield f"namespaces[{index}]", rules.dns_label(namespace)
         yield "namespaceSelector", namespace_access.selector_error(self.namespace_selector)
+
+    def _failover_error(self, seconds: int) -> str | None:
+        if not 1 <= seconds <= fixed.MAX_FAILOVER_SECONDS:
+            return f"must be between 1 and {fixed.MAX_FAILOVER_SECONDS}, not {seconds}; for no failover, remove the key"
+        return None if self.fixed else FAILOVER_NEEDS_FIXED
 
     def _group_errors(self) -> Iterator[tuple[str, str | None]]:
         yield from _groups.errors(

@@ -214,6 +214,14 @@ async def test_a_diff_names_the_pods_whose_namespace_is_no_longer_selected(clust
     assert "could not get them again: default/web" in output
 
 
+async def test_a_diff_of_failover_seconds_alone_concerns_running_pods(cluster):
+    fixed = [{"namespace": "default", "addresses": ["192.0.2.53"]}]
+    run = cluster(*served(network(fixed=fixed)))
+    _, output = await run("config diff -", network(fixed=fixed, failoverSeconds=3))
+    assert "fail over after 3 s, also those of running pods" in output
+    assert "changes for new pods" not in output
+
+
 CHANGES = {
     "Network two: created": network("two", ranges=["198.51.100.0/24"]),
     "new pods of network two could not start: it overlaps network lan": network("two"),

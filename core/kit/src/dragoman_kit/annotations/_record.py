@@ -19,7 +19,7 @@ as they were, as they do while no controller runs.
 
 import functools
 import json
-from typing import Any, Final
+from typing import Annotated, Any, Final
 
 import msgspec
 
@@ -28,12 +28,15 @@ from dragoman_kit.generated import RETIRED_ANNOTATION, annotated
 from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.pools import ipset
+from dragoman_kit.pools.fixed import MAX_FAILOVER_SECONDS
 from dragoman_kit.pools.ipset import IpSet
 
 RECORD_ANNOTATION: Final = "dragoman.dev/record"
 """On a fragment or pool: its ``FragmentRecord`` or ``PoolRecord`` as JSON."""
 _RETIRED: Final = "retired"
 """The key under which a stored record repeats ``RETIRED_ANNOTATION``."""
+_FROM_SPEC: Final = frozenset({"failoverSeconds"})
+"""The fields that repeat a Network's spec, so that an edit without them removes them."""
 
 
 class ClosedWire(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
@@ -60,6 +63,8 @@ class PoolRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
 
     service_addresses: IpSet = IpSet()
     """The addresses in its ranges that LoadBalancer Services have, without the name of the pool's layer 2 network."""
+    failover_seconds: Annotated[int, msgspec.Meta(ge=0, le=MAX_FAILOVER_SECONDS)] = 0
+    """Its Network's ``failoverSeconds``. With 0, a fixed address stays with a pod that has failed."""
 
 
 def read_record[R: (FragmentRecord, PoolRecord)](body: JsonObject, record_type: type[R]) -> R:
@@ -81,9 +86,10 @@ def with_retired(body: JsonObject, *, is_retired: bool) -> JsonObject:
 
 
 def with_fields_of(body: JsonObject, source: JsonObject) -> JsonObject:
-    """Return an object whose record also has the fields that are set in the record of ``source``."""
-    added = _fields_of(source)
-    return _with_fields(body, _fields_of(body) | added) if added else body
+    """Return an object whose record also has the fields of the record of ``source``, and no others from a spec."""
+    stored, added = _fields_of(body), _fields_of(source)
+    kept = {key: value for key, value in stored.items() if key not in _FROM_SPEC}
+    return _with_fields(body, kept | added) if added or kept != stored else body
 
 
 def _with_fields(body: JsonObject, fields: JsonObject) -> JsonObject:

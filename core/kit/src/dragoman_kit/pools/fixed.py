@@ -16,10 +16,20 @@ from dragoman_kit.labels import LabelSelector
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
 
-__all__ = ["EXEMPT_LABEL", "MAX_ITEMS", "FixedItem", "FixedSpec", "Slot", "first_match", "read_items"]
+__all__ = [
+    "EXEMPT_LABEL",
+    "MAX_FAILOVER_SECONDS",
+    "MAX_ITEMS",
+    "FixedItem",
+    "FixedSpec",
+    "Slot",
+    "first_match",
+    "read_items",
+]
 
 EXEMPT_LABEL: Final = "dragoman.dev/no-fixed-address"
 """A pod with this label matches no item, so that a test pod takes no workload's address."""
+MAX_FAILOVER_SECONDS: Final = 3600
 MAX_ITEMS: Final = 256
 _MAX_ADDRESSES: Final = 1024
 """In all items together. Each node reads all of them for each pod."""
@@ -103,6 +113,11 @@ class FixedItem(NamedTuple):
 
     spec: FixedSpec
     slots: tuple[Slot, ...]
+
+    @property
+    def allows_standby(self) -> bool:
+        """Whether several pods can match it for the same addresses, each with a MAC of its own."""
+        return len(self.slots) == 1 and not (self.spec.mac or self.spec.stateful_set)
 
     def slots_of(self, ordinal: int | None) -> tuple[Slot, ...]:
         """Return the slots of which a matching pod gets one. ``ordinal`` is its number in its StatefulSet."""

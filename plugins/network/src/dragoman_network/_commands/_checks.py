@@ -30,7 +30,7 @@ from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.offers import Wanted
 from dragoman_kit.schema import dotted, unknown_key
 from dragoman_kit.wording import similar_names
-from dragoman_network._commands import _surroundings
+from dragoman_network._commands import _failover, _surroundings
 from dragoman_network._commands._in_force import entries_in_force, translate_as_stored
 from dragoman_network._state import _needs
 from dragoman_network._translation import _managers, _paths
@@ -49,6 +49,7 @@ def register(request: RegisterChecks) -> None:
     generate = partial(_generate, request.managers)
     request.add_generator(ObjectGenerator(kind=NETWORKS, annotation=NETWORK_ANNOTATION, generate=generate))
     request.add(NETWORKS.api_version, KIND, lambda networks: map(_ignored_namespace, networks))
+    request.add(NETWORKS.api_version, KIND, lambda networks: map(_failover.warnings, networks))
     _surroundings.register(request)
     offers.add_check(request, partial(request.add, NETWORKS.api_version, KIND), _wanted)
     request.add("*", "*", lambda workloads: map(_misspelt_limits, workloads))

@@ -22,6 +22,7 @@ from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.offers import Need, usable_offers
 from dragoman_kit.reports import NodeReport
 from dragoman_kit.wording import some
+from dragoman_network._commands import _failover
 from dragoman_network._commands._in_force import translate_as_stored, versions_in_force
 from dragoman_network._state import _needs
 from dragoman_network._state._status import in_own_words
@@ -32,7 +33,7 @@ _BY_POD: Final = itemgetter("namespace", "pod")
 
 
 def describe(request: ExplainNetwork) -> Iterator[Section]:
-    """Yield the sections ``nodes``, ``pods`` and ``free``, and ``waiting`` if placed pods have no link."""
+    """Yield the sections ``nodes``, ``pods`` and ``free``, and where they apply ``waiting`` and ``failover``."""
     name = request.network["metadata"]["name"]
     stored = versions_in_force(request.objects, request.driver).get(name) or Stored(name, {})
     listed = request.objects.list(kinds.CONFIG_FRAGMENTS) or ()
@@ -52,6 +53,7 @@ def describe(request: ExplainNetwork) -> Iterator[Section]:
     yield _nodes(request, survey, needs, written)
     yield from _pods(request, name)
     yield _free(request, survey, needs, stored)
+    yield from _failover.sections(stored.pool or {})
 
 
 def _nodes(request: ExplainNetwork, survey: Survey, needs: Sequence[Need], written: Translation | None) -> Section:

@@ -20,6 +20,7 @@ from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.offers import Absence, Diagnosis, Lack, Need, Offer, diagnose
 from dragoman_kit.wording import some
+from dragoman_network._commands import _failover
 from dragoman_network._commands._in_force import entries_in_force, stored_entry_list
 from dragoman_network._state import _needs
 from dragoman_network._state._ranges import PoolInUse
@@ -62,13 +63,24 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
                 continue
             yield from (Consequence(text=text) for text in cluster.rivals(network))
             if name in before:
-                kept = "running pods keep their links and addresses"
-                yield Consequence(text=f"network {name} changes for new pods; {kept}")
+                old, new = (
+                    _full_spec(before[name], request.objects_before),
+                    _full_spec(after[name], request.objects_after),
+                )
+                yield from (Consequence(text=text) for text in _edit(network, old, new))
             obstacles = (text for link in network.links for text in cluster.obstacles(link))
             grouping = cluster.grouping(network, before.get(name))
             texts = (*cluster.withdrawals(name, network.entries), *cluster.offers(network), *obstacles, *grouping)
             yield from (Consequence(text=text) for text in texts)
     yield from _lost_namespaces(request, before, after)
+
+
+def _edit(network: Translation, old: JsonObject, new: JsonObject) -> Iterator[str]:
+    """Yield which pods an edit of the spec concerns."""
+    if old | {_failover.KEY: None} != new | {_failover.KEY: None}:
+        yield f"network {network.name} changes for new pods; running pods keep their links and addresses"
+    if old.get(_failover.KEY) != new.get(_failover.KEY):
+        yield _failover.consequence(network)
 
 
 def _full_spec(network: JsonObject | None, objects: ObjectReader) -> JsonObject:

@@ -1,8 +1,8 @@
 """Keeps the records of generated fragments and pools up to date. ``dragoman_kit.annotations`` has their format.
 
-A record follows the stored object, and is no part of an edit. So it has a queue of its own, and is also updated while
-an edit is refused or waits, and in outdated objects. The writes of an edit pass through ``Records.current``, so that a
-pool never has a range without the facts about it.
+Most of a record follows the stored object, and is no part of an edit. So it has a queue of its own, and is also updated
+while an edit is refused or waits, and in outdated objects. The writes of an edit pass through ``Records.current``, so
+that a pool never has a range without the facts about it.
 """
 
 import copy
