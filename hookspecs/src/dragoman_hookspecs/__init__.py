@@ -44,6 +44,7 @@ from dragoman_hookspecs.address_provider import (
 )
 from dragoman_hookspecs.allocations import (
     AddressLease,
+    AddressRole,
     AllocatedNetwork,
     Allocation,
     AssignedAddresses,
@@ -182,6 +183,7 @@ __all__ = [
     "AddressConflict",
     "AddressLease",
     "AddressProvider",
+    "AddressRole",
     "AdmitDevice",
     "AllocatedNetwork",
     "Allocation",

@@ -8,6 +8,7 @@ The metadata ``class_only`` of a parameter lists the values that only a class ma
 stands for every value. With the metadata ``binding``, a claim cannot change a value that its class sets.
 """
 
+import enum
 import hashlib
 import ipaddress
 from collections.abc import Mapping, Sequence
@@ -298,6 +299,17 @@ class Attached:
     """The link's MTU. ``verify_devices`` reports a new one, whoever has set it."""
 
 
+class AddressRole(enum.StrEnum):
+    """What a link does with addresses that can move between running pods."""
+
+    ACTIVE = "active"
+    """It answers for them."""
+    STANDBY = "standby"
+    """It is muted, because another link may answer."""
+    UNCONFIRMED = "unconfirmed"
+    """It was active, and has lost its carrier or left its pod. It is muted, because the addresses may have moved."""
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AssignedAddresses:
     """An address provider's answer. It is stored with the allocation and added to the device's parameters."""
@@ -338,6 +350,13 @@ class AssignedAddresses:
     remote_subnets: tuple[str, ...] | None = None
     """The subnets that the link's network has on other nodes, and for which the source knows no router. None if the
     provider does not report them."""
+    role: AddressRole | None = None
+    """Set if the addresses can move between running pods. Core keeps it up to date, see ``choose_role``."""
+
+    @property
+    def is_muted(self) -> bool:
+        """Whether the link must not answer for the addresses now."""
+        return self.role in (AddressRole.STANDBY, AddressRole.UNCONFIRMED)
 
     def remote_routes(self, routes: Sequence[Route]) -> list[Route]:
         """Return a route on the link to each of ``remote_subnets`` that none of the link's ``routes`` contains."""
@@ -386,6 +405,8 @@ class Safeguards:
     """The cluster's networks for such a router, unless the parameter ``clusterNetworks`` has them."""
     attempt: ProbeAttempt | None = None
     """Set in ``attach_device`` if the link is to probe."""
+    muted: bool = False
+    """Set in ``attach_device`` if the link must be muted before it comes up. See ``AddressRole``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

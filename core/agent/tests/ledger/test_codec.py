@@ -156,6 +156,7 @@ allocation_rows = full(
 attachment_rows = full(
     AttachmentRow,
     link_plans=some(full(LinkPlan, type=words, plan=json_objects, pending=st.booleans())),
+    lacks_carrier=st.booleans(),
     inherits_forwarding=st.none() | st.booleans(),
     pod_labels=st.dictionaries(words, words, max_size=2),
     key=full(AttachmentKey, allocation=allocation_keys, sandbox_id=words),

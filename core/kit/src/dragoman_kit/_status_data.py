@@ -5,7 +5,7 @@ from typing import Any, ClassVar
 
 import msgspec
 
-from dragoman_hookspecs import JsonObject, values
+from dragoman_hookspecs import AddressRole, JsonObject, values
 
 _VLAN_LINK = re.compile(r"(.+)\.([1-9][0-9]{0,3})")
 """The usual name of a VLAN link, such as ``bond0.100``."""
@@ -46,6 +46,7 @@ class _Addresses(_Part, frozen=True):
     mac: str | None = None
     needs_link: bool = msgspec.field(default=False, name="needs_link")
     state: JsonObject = msgspec.field(default_factory=dict)
+    role: str | None = None
 
 
 class _Attached(_Part, frozen=True):
@@ -63,6 +64,7 @@ class _Attachment(_Part, frozen=True):
     pod_uid: str = msgspec.field(default="", name="podUID")
     attached: _Attached | None = None
     link_plugins: tuple[_LinkPlugin, ...] = ()
+    lacks_carrier: bool = False
 
 
 class _Warning(_Part, frozen=True):
@@ -120,6 +122,27 @@ class StatusData(_Part, frozen=True, kw_only=True):
     def is_link(self) -> bool:
         """Whether a link moves into the pod. Other devices, such as an RX queue, act on a link that is there."""
         return self.target is not None and self.target.link is not None
+
+    @property
+    def role(self) -> AddressRole | None:
+        """The role of its link, if its addresses can move between running pods."""
+        role = self.addresses.role if self.addresses else None
+        return AddressRole(role) if role and role in AddressRole else None
+
+    @property
+    def is_standby(self) -> bool:
+        """Whether its link is muted until it takes its addresses over from another pod."""
+        return self.role is AddressRole.STANDBY
+
+    @property
+    def is_muted(self) -> bool:
+        """Whether its role keeps its link from answering."""
+        return self.role in (AddressRole.STANDBY, AddressRole.UNCONFIRMED)
+
+    @property
+    def lacks_carrier(self) -> bool:
+        """Whether its link in the pod is dead. The agent reports that only for a link that has a role."""
+        return self.attachment is not None and self.attachment.lacks_carrier
 
     @property
     def link_plugins(self) -> list[str]:

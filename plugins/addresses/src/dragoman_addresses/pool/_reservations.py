@@ -191,6 +191,10 @@ class Reservation:
         """Return a copy with other addresses."""
         return Reservation(self.body | {"spec": self.body["spec"] | {"addresses": list(map(ipset.label, addresses))}})
 
+    def with_mac(self, mac: str) -> Reservation:
+        """Return a copy with another MAC."""
+        return Reservation(self.body | {"spec": self.body["spec"] | {"mac": mac}})
+
     def with_annotation(self, key: str, value: str) -> Reservation:
         """Return a copy with this annotation, or without it if the value is empty."""
         return Reservation(annotated(self.body, key, value))
@@ -267,10 +271,14 @@ class Owner:
         return f"{noun} {self.instance}"
 
 
-def new_reservation(name: str, pool: str, namespace: str, owner: Owner, device: str) -> Reservation:
-    """Return a reservation that is not stored yet, with a random, locally administered MAC."""
+def random_mac() -> str:
+    """Return a random, locally administered MAC."""
     # The two lowest bits of the first byte mean "locally administered" and "unicast".
-    mac = bytes([secrets.randbits(6) << 2 | 0b10]) + secrets.token_bytes(5)
+    return (bytes([secrets.randbits(6) << 2 | 0b10]) + secrets.token_bytes(5)).hex(":")
+
+
+def new_reservation(name: str, pool: str, namespace: str, owner: Owner, device: str) -> Reservation:
+    """Return a reservation that is not stored yet, with a random MAC."""
     owner_fields: JsonObject = {"kind": owner.kind, "name": owner.name}
     if owner.ordinal is not None:
         owner_fields["ordinal"] = owner.ordinal
@@ -279,7 +287,7 @@ def new_reservation(name: str, pool: str, namespace: str, owner: Owner, device: 
     if owner.node:
         owner_fields["node"] = owner.node
 
-    spec = {"pool": pool, "namespace": namespace, "owner": owner_fields, "device": device, "mac": mac.hex(":")}
+    spec = {"pool": pool, "namespace": namespace, "owner": owner_fields, "device": device, "mac": random_mac()}
     return Reservation({"metadata": {"name": name}, "spec": spec})
 
 

@@ -154,6 +154,8 @@ def encode(row: AllocationRow, attachment: AttachmentRow | None = None, boot_id:
         attachment_document = msgspec.json.decode(codec.dump(attachment, without=("snapshot",)))
         fields = _to_entry(attachment_document, _ATTACHMENT)
         entry["attachment"] = {"bootID": boot_id, "sandbox": attachment.key.sandbox_id, **fields}
+        if attachment.lacks_carrier:
+            entry["attachment"]["lacksCarrier"] = True
         if attachment.link_plans:
             entry["attachment"]["linkPlugins"] = msgspec.to_builtins(list(attachment.link_plans))
         # The snapshot is at the top level, because only keys of that level can be cut.
@@ -218,6 +220,7 @@ def _decode(data: JsonObject, claim: Claim, result: AllocationResult, position: 
             **_from_entry(stored, _ATTACHMENT, required=_ATTACHMENT.values()),
             "snapshot": data.get("snapshot"),
             "link_plans": stored.get("linkPlugins", ()),
+            "lacks_carrier": stored.get("lacksCarrier", False),
         },
         key=AttachmentKey(allocation=row.key, sandbox_id=_checked(stored["sandbox"], str)),
         state=AttachmentState.ATTACHED,

@@ -15,6 +15,7 @@ from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman.model.claims.claim import ClaimRef, Consumer, base_request
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman_hookspecs import (
+    AddressRole,
     AllocatedNetwork,
     AssignedAddresses,
     Attached,
@@ -139,6 +140,16 @@ class AllocationRow:
         return network.name if (network := self.network) else ""
 
     @property
+    def role(self) -> AddressRole | None:
+        """The role of its link, if its addresses can move between running pods."""
+        return self.addresses.role if self.addresses else None
+
+    @property
+    def is_muted(self) -> bool:
+        """Whether its role keeps its link from answering."""
+        return self.addresses is not None and self.addresses.is_muted
+
+    @property
     def title(self) -> str:
         """What messages call the device."""
         return titles.device(self.key.device, self.network_name)
@@ -247,6 +258,8 @@ class AttachmentRow:
     """Stored only for the link plugins."""
     inherits_forwarding: bool | None = None
     """Whether the link was left with the IPv4 forwarding of its pod, or None if that is not known yet."""
+    lacks_carrier: bool = False
+    """Whether the link is dead. It is known only for a link that has a role."""
 
     @classmethod
     def of(
