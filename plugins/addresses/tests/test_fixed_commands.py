@@ -140,6 +140,46 @@ def test_an_item_that_no_pod_can_match_gets_a_warning():
     assert paths(narrower, HUB) == []
 
 
+HUB6 = HUB | {"addresses": ["2001:db8::50"]}
+
+
+@pytest.mark.parametrize(
+    ("items", "slots", "mac"),
+    [
+        ([HUB, HUB6], ["192.0.2.50 and 2001:db8::50"], None),
+        ([HUB6, HUB], ["2001:db8::50 and 192.0.2.50"], None),
+        ([HUB | {"mac": MAC}, HUB6], ["192.0.2.50 and 2001:db8::50"], MAC),
+        ([HUB | {"mac": MAC}, HUB6 | {"mac": MAC}], ["192.0.2.50 and 2001:db8::50"], MAC),
+        (
+            [DB, HUB, DB | {"addresses": ["2001:db8::10", "2001:db8::11"]}],
+            ["192.0.2.10 and 2001:db8::10", "192.0.2.11 and 2001:db8::11"],
+            None,
+        ),
+    ],
+)
+def test_an_item_for_each_ip_family_is_merged(items, slots, mac):
+    pool = read_pool(lan(*items))
+
+    assert [(str(slot), slot.mac) for slot in pool.fixed[0].slots] == [(slot, mac) for slot in slots]
+    assert len(pool.fixed) == len(items) - 1
+    assert not list(_fixed_checks.unreachable_items(pool))
+
+
+@pytest.mark.parametrize(
+    ("further", "words"),
+    [
+        ([HUB | {"addresses": ["192.0.2.51"]}], "both have IPv4"),
+        ([HUB | {"addresses": ["2001:db8::50-2001:db8::51"]}], "numbers of addresses"),
+        ([HUB6 | {"mac": MAC}], "differ in mac"),
+        ([HUB6 | {"forwarding": True}], "differ in forwarding"),
+        ([HUB6, HUB | {"addresses": ["2001:db8::51"]}], "merged with it already"),
+    ],
+)
+def test_an_item_with_the_same_pods_that_is_not_merged_gets_a_warning(further, words):
+    (warning,) = _fixed_checks.unreachable_items(read_pool(lan(HUB, *further)))
+    assert (warning.path, words in warning.message) == (f"spec.fixed[{len(further)}]", True), warning
+
+
 def test_a_diff_names_who_gains_loses_or_waits_for_an_address():
     others = (LAN_CLASS, workload(), claim("web", "192.0.2.50/24", pool="lan"))
     before, after = Objects(lan(DB), *others), Objects(lan(HUB), *others)

@@ -14,7 +14,7 @@ from dragoman_hookspecs import ConfigWarning, Fault, JsonObject, RegisterChecks
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.workloads import PodTemplate, pod_templates
 from dragoman_kit.json_access import object_at, objects_at, text_at
-from dragoman_kit.pools.fixed import FixedItem, first_match
+from dragoman_kit.pools.fixed import FixedItem, first_match, ignored_items
 
 _LIMIT_PREFIX: Final = "deviceclass.resource.kubernetes.io/"
 _CLASSES_AND_TEMPLATES: Final = r"""kind["']?\s*:\s*["']?(DeviceClass|ResourceClaimTemplate)\b"""
@@ -146,11 +146,10 @@ def _may_be_unavailable(deployment: JsonObject, replicas: int) -> bool:
 
 def unreachable_items(pool: Pool) -> Iterator[ConfigWarning]:
     """Yield a warning for each item of ``fixed`` that no pod can match."""
-    for index, item in enumerate(pool.fixed):
-        spec = item.spec
+    ignored = dict(ignored_items(pool.written_fixed))
+    for index, spec in enumerate(pool.written_fixed):
         if pool.access and not pool.access.selector and spec.namespace not in pool.access.names:
             text = f"no pod gets these addresses, because namespaces lacks {spec.namespace}"
             yield ConfigWarning(f"spec.fixed[{index}].namespace", text)
-        elif earlier := first_match(pool.fixed[:index], spec.namespace, spec.pod_labels or {}, spec.stateful_set):
-            text = f"no pod gets these addresses, because fixed[{pool.fixed.index(earlier)}] matches its pods first"
-            yield ConfigWarning(f"spec.fixed[{index}]", f"{text}; put the narrower item first")
+        elif index in ignored:
+            yield ConfigWarning(f"spec.fixed[{index}]", f"no pod gets these addresses, because {ignored[index]}")

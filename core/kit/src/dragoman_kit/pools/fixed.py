@@ -3,11 +3,14 @@
 An item's addresses are divided into *slots*, one for each pod. The n-th slot has the n-th address of each IP family:
 
     addresses: [192.0.2.10-192.0.2.11, "2001:db8::10"]    slot 0: 192.0.2.10 and 2001:db8::10    slot 1: 192.0.2.11
+
+Two items that give the same pods their IPv4 and their IPv6 addresses are *merged*, and then count as one.
 """
 
 import itertools
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Annotated, Final, NamedTuple
 
 from dragoman_hookspecs import Fault, InvalidConfig, rules, values
@@ -24,7 +27,9 @@ __all__ = [
     "FixedSpec",
     "Slot",
     "first_match",
+    "ignored_items",
     "read_items",
+    "without_repeated_macs",
 ]
 
 EXEMPT_LABEL: Final = "dragoman.dev/no-fixed-address"
@@ -100,7 +105,7 @@ class Slot(NamedTuple):
     """What one pod gets."""
 
     addresses: tuple[int, ...]
-    """At most one of each IP family, IPv4 first."""
+    """At most one of each IP family. IPv4 is first, unless it is from the second of two merged items."""
     mac: str | None = None
     forwarding: bool = False
 
@@ -109,7 +114,7 @@ class Slot(NamedTuple):
 
 
 class FixedItem(NamedTuple):
-    """A valid item of ``fixed``."""
+    """A valid item of ``fixed``, or two merged ones."""
 
     spec: FixedSpec
     slots: tuple[Slot, ...]
@@ -138,16 +143,72 @@ def first_match(
     """Return the item for a pod with these labels, which belongs to that StatefulSet or to none."""
     if EXEMPT_LABEL in labels:
         return None
-    for item in items:
-        spec = item.spec
-        has_labels = all(labels.get(key) == value for key, value in (spec.pod_labels or {}).items())
-        if spec.namespace == namespace and spec.stateful_set in (None, stateful_set) and has_labels:
-            return item
-    return None
+    return next((item for item in items if _matches(item.spec, namespace, labels, stateful_set)), None)
+
+
+def _matches(spec: FixedSpec, namespace: str, labels: Mapping[str, object], stateful_set: str | None) -> bool:
+    if spec.namespace != namespace or spec.stateful_set not in (None, stateful_set):
+        return False
+    return all(labels.get(key) == value for key, value in (spec.pod_labels or {}).items())
+
+
+def ignored_items(specs: Sequence[FixedSpec]) -> Iterator[tuple[int, str]]:
+    """Yield the index of each item whose pods all get an earlier one, with the cause and advice."""
+    merged = _merged_into(specs)
+    for index, spec in enumerate(specs):
+        pod = spec.namespace, spec.pod_labels or {}, spec.stateful_set
+        first = next(earlier for earlier, other in enumerate(specs) if _matches(other, *pod))
+        if first in (index, merged.get(index)):
+            continue
+        if _selector(specs[first]) != _selector(spec):
+            yield index, f"fixed[{first}] matches its pods first; put the narrower item first"
+        else:
+            obstacle = _merge_obstacle(specs[first], spec) or "another item is merged with it already"
+            yield index, f"fixed[{first}] has the same pods, and {obstacle}; list all their addresses in one item"
+
+
+def without_repeated_macs(specs: Sequence[FixedSpec]) -> list[FixedSpec]:
+    """Return the items with the same meaning, in a form that agents of 0.1.9 accept. They refuse a repeated MAC."""
+    merged = _merged_into(specs)
+    return [replace(spec, mac=None) if index in merged else spec for index, spec in enumerate(specs)]
+
+
+def _merged_into(specs: Sequence[FixedSpec]) -> dict[int, int]:
+    """Return the index of the earlier item for each item that is merged with one."""
+    firsts: dict[object, int] = {}
+    merged: dict[int, int] = {}
+    for index, spec in enumerate(specs):
+        first = firsts.setdefault(_selector(spec), index)
+        if first != index and first not in merged.values() and not _merge_obstacle(specs[first], spec):
+            merged[index] = first
+    return merged
+
+
+def _selector(spec: FixedSpec) -> object:
+    return spec.namespace, spec.stateful_set, frozenset((spec.pod_labels or {}).items())
+
+
+def _merge_obstacle(first: FixedSpec, second: FixedSpec) -> str:
+    """Return why two items with the same selector cannot be merged, or ""."""
+    ours, theirs = _count_by_family(first), _count_by_family(second)
+    if common := ours.keys() & theirs.keys():
+        return f"both have IPv{min(common)} addresses"
+    if ours.total() != theirs.total():
+        return "their numbers of addresses differ"
+    if second.mac not in (None, first.mac):
+        return "they differ in mac"
+    return "they differ in forwarding" if first.forwarding != second.forwarding else ""
+
+
+def _count_by_family(spec: FixedSpec) -> Counter[int]:
+    counts = Counter[int]()
+    for span in map(ipset.parse, spec.addresses):
+        counts[ipset.family(span.start)] += span.stop - span.start
+    return counts
 
 
 def read_items(specs: Sequence[FixedSpec], hosts: IpSet, network: str) -> tuple[FixedItem, ...]:
-    """Divide the items' addresses into slots. Raises ``InvalidConfig``.
+    """Divide the items' addresses into slots, and merge items. Raises ``InvalidConfig``.
 
     ``hosts`` are the addresses of the pool's subnets that a host can have, on the pool's ``network``.
     """
@@ -157,16 +218,26 @@ def read_items(specs: Sequence[FixedSpec], hosts: IpSet, network: str) -> tuple[
     if (count := sum(span.stop - span.start for span in itertools.chain(*spans))) > _MAX_ADDRESSES:
         raise InvalidConfig.at("spec.fixed", f"can have at most {_MAX_ADDRESSES} addresses, not {count}")
 
-    items = []
+    items: dict[int, FixedItem] = {}
+    merged = _merged_into(specs)
     faults: list[Fault] = []
     first_use: dict[int | str, str] = {}  # the path of each address and MAC
-    for index, (spec, of_item) in enumerate(zip(specs, spans, strict=True)):
+    for index, (spec, of_item) in enumerate(zip(without_repeated_macs(specs), spans, strict=True)):
         item = FixedItem(spec, _slots(of_item, spec))
         faults += _errors(item, f"fixed[{index}]", of_item, hosts, first_use)
-        items.append(item)
+        first = merged.get(index, index)
+        items[first] = item if first == index else _merge(items[first], item)
     if faults:
         raise InvalidConfig(faults)
-    return tuple(items)
+    return tuple(items.values())
+
+
+def _merge(first: FixedItem, second: FixedItem) -> FixedItem:
+    # A slot's first address names its reservation. In this order, agents that do not merge use the same one.
+    pairs = zip(first.slots, second.slots, strict=True)
+    slots = tuple(slot._replace(addresses=slot.addresses + other.addresses) for slot, other in pairs)
+    spec = replace(first.spec, addresses=first.spec.addresses + second.spec.addresses)
+    return first._replace(spec=spec, slots=slots)
 
 
 def _slots(spans: Sequence[range], spec: FixedSpec) -> tuple[Slot, ...]:

@@ -7,6 +7,7 @@ from typing import Final, NamedTuple
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.json_access import objects_at
 from dragoman_kit.offers import Absence, Diagnosis, Lack
+from dragoman_kit.pools.fixed import ignored_items
 from dragoman_kit.wording import some
 from dragoman_network._state import _needs
 from dragoman_network._translation._links import Link
@@ -63,6 +64,7 @@ def verdict(diagnoses: Sequence[tuple[Link, Diagnosis]], ungrouped: Collection[s
     if message.unnamed:
         message.parts.append(f"further nodes that do not offer it: {message.unnamed}")
     message.parts += (text for link, diagnosis in diagnoses for text in remarks(link, diagnosis))
+    message.parts += (f"fixed[{index}] is ignored, because {why}" for index, why in ignored_items(link.spec.fixed))
     return Verdict(READY if is_ready else reasons[0], "; ".join(dict.fromkeys(message.parts)))
 
 

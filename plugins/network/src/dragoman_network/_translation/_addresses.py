@@ -11,6 +11,7 @@ from typing import Final
 from dragoman_hookspecs import JsonObject
 from dragoman_kit import schema
 from dragoman_kit.networks import stays_on_link
+from dragoman_kit.pools.fixed import without_repeated_macs
 from dragoman_network._translation import _default_routes
 from dragoman_network.spec import NetworkRoute, NetworkSpec
 
@@ -26,7 +27,7 @@ def pool_spec(spec: NetworkSpec) -> JsonObject:
         "namespaces": list(spec.namespaces),
         "namespaceSelector": spec.namespace_selector and schema.encode(spec.namespace_selector),
         "stable": spec.stable,
-        "fixed": [schema.encode(item) for item in spec.fixed],
+        "fixed": [schema.encode(item) for item in without_repeated_macs(spec.fixed)],
     }
     return {key: value for key, value in pool.items() if value} | dict(spec.address_pool)
 
