@@ -39,6 +39,7 @@ from dragoman_hookspecs import Cluster, Context, Problem, api_path
 from dragoman_kit.annotations import PoolAnnotations
 from dragoman_kit.controllers import WorkQueue
 from dragoman_kit.pools import ipset
+from dragoman_kit.pools.replicas import replica_of
 from dragoman_kit.wording import some
 
 _OWNER_SECONDS = 30.0
@@ -246,8 +247,7 @@ class Reservations:
             # reservation has got another template or pool by now. One that is terminating has merely released it.
             unwanted = is_running(find_pod(self._cluster, namespace, owner.instance))
         else:
-            # A restore creates the StatefulSet after its pods, so its absence does not show that it was deleted.
-            unwanted = not reservation.is_restored or find_pod(self._cluster, namespace, owner.instance) is None
+            unwanted = not self._is_awaited(reservation)
 
         if not unwanted or waited < retention:
             self._polled.add(reservation.name)
@@ -277,6 +277,15 @@ class Reservations:
             api_path("/api/v1/namespaces", namespace, "pods", fields={"spec.nodeName": owner.node})
         )
         return any(is_running(pod) and _daemon_sets.member(pod) == owner for pod in pods)
+
+    def _is_awaited(self, reservation: Reservation) -> bool:
+        """Return whether a replica's pod is going to take the reservation, although there is no StatefulSet."""
+        pod = find_pod(self._cluster, reservation.namespace, reservation.owner.instance)
+        if pod is None:
+            return False
+        # A restore creates the StatefulSet after its pods. An operator's set is of a kind that this role may not read.
+        replica = replica_of(pod)
+        return reservation.is_restored or bool(replica and replica.is_of_operator and not is_running(pod))
 
     def _has_stateful_set(self, namespace: str, name: str) -> bool:
         body = find(self._cluster, api_path("/apis/apps/v1/namespaces", namespace, "statefulsets", name))

@@ -1,8 +1,8 @@
 """Finds the AddressReservation in which a device of a stable pool keeps its addresses.
 
 A *stable* pool gives a recreated pod its earlier addresses. Their owner is a claim that the user has named, or else a
-*replica*: the pod of a StatefulSet with one ordinal, or that of a DaemonSet on one node. A reservation's name is a hash
-of the pool, the owner, and the name of the device for which it was created.
+*replica*: the pod with one ordinal of a StatefulSet or an operator, or that of a DaemonSet on one node. A reservation's
+name is a hash of the pool, the owner, and the name of the device for which it was created.
 
 A named claim finds its reservations by that name. A replica's devices get other names when its pod is edited, so it
 lists its reservations and pairs them with its links (``_matching``). Agents before 0.1.9 go by the name alone, so they
@@ -39,9 +39,9 @@ from dragoman_kit import shared_links
 from dragoman_kit.claims import claim_names, classes_by_request, is_generated
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.pools.fixed import Slot
+from dragoman_kit.pools.replicas import replica_of
 
 _POD_CLAIM_NAME = "resource.kubernetes.io/pod-claim-name"
-_MEMBER_LABEL = "statefulset.kubernetes.io/pod-name"
 
 
 class Identity(NamedTuple):
@@ -77,7 +77,7 @@ def identify(cluster: Cluster, pods: StartingPods, request: AssignAddresses, dri
     device = _device(claim, allocation, driver)
 
     # A claim that the user has named is the owner itself. A generated claim gets a new name with each pod, so its
-    # addresses last only if the pod belongs to a StatefulSet or DaemonSet.
+    # addresses last only if the pod is a replica.
     if not is_generated(claim):
         return Identity(
             blank_reservation(driver, pool, namespace, Owner(kind="ResourceClaim", name=allocation.claim_name), device)
@@ -221,21 +221,9 @@ def machine_instance(pod: JsonObject) -> Owner | None:
 
 
 def stateful_set_member(pod: JsonObject) -> Owner | None:
-    """Return a pod's place in the StatefulSet that owns it, or that is going to adopt it.
-
-    A pod from a backup starts before its StatefulSet exists, without an owner but with that controller's label.
-    A tenant can forge that label, but also an owner reference. Either reaches only reservations of its own namespace.
-    """
-    name, labels = pod["metadata"]["name"], pod["metadata"].get("labels") or {}
-    # A StatefulSet names its pods SET-ORDINAL.
-    if not (parts := re.fullmatch(r"(?P<set>.+)-(?P<ordinal>0|[1-9][0-9]{0,9})", name)):
-        return None
-
-    references = {(owner["apiVersion"], owner["kind"], owner["name"]) for owner in owners(pod)}
-    awaits_adoption = not references and labels.get(_MEMBER_LABEL) == name
-    if awaits_adoption or ("apps/v1", "StatefulSet", parts["set"]) in references:
-        return Owner(kind="StatefulSet", name=parts["set"], ordinal=int(parts["ordinal"]))
-    return None
+    """Return the owner of a replica's reservations. The CRD has one kind for StatefulSets and the sets of operators."""
+    replica = replica_of(pod)
+    return Owner(kind="StatefulSet", name=replica.set_name, ordinal=replica.ordinal) if replica else None
 
 
 def _pod_claim_name(pod: JsonObject, claim: JsonObject) -> str:

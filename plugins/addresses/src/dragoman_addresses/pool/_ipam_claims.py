@@ -18,7 +18,8 @@ from collections.abc import Sequence
 from http import HTTPStatus
 from typing import NamedTuple
 
-from dragoman_addresses.pool._identity import Identity, is_kubevirt, machine_instance, owners, stateful_set_member
+from dragoman_addresses.pool._identity import Identity, is_kubevirt, machine_instance, owners
+from dragoman_kit.pools.replicas import replica_of
 from dragoman_addresses.pool._pods import find_pod
 from dragoman_addresses.pool._reservations import (
     IPAM_CLAIM,
@@ -192,8 +193,8 @@ def _advice_for_kubevirt(namespace: str, claim: str) -> str:
 
 def _adopter(pod: JsonObject) -> str:
     """Return the workload that is going to adopt a pod from a backup, as far as its name and labels show that."""
-    if member := stateful_set_member(pod):
-        return f"StatefulSet {member.name}"
+    if (replica := replica_of(pod)) and not replica.is_of_operator:
+        return f"StatefulSet {replica.set_name}"
     revision = (pod["metadata"].get("labels") or {}).get("pod-template-hash")
     deployment = pod["metadata"]["name"].rpartition(f"-{revision}-")[0] if revision else ""
     return f"Deployment {deployment}" if deployment else ""

@@ -42,6 +42,7 @@ from dragoman_hookspecs import (
     select_parameters,
 )
 from dragoman_kit import schema
+from dragoman_kit.pools.replicas import replica_of
 from dragoman_kit.commands.kinds import (
     ADDRESS_POOLS,
     DEVICE_CLASSES,
@@ -100,7 +101,7 @@ class Survey:
         self._namespaces = namespaces
         self._outdated: dict[str, Outdated] = {}
         self._members: dict[str, set[str]] = {}
-        """The names of the StatefulSets' pods, by namespace."""
+        """The names of the replicas, by namespace."""
         self._by_name = cache(self._optional_objects)
         self._supply_on = cache(self._read_supply)
         self._nodes_for = cache(self._selected_nodes)
@@ -394,16 +395,16 @@ class Survey:
             return changes
 
         changes = addressing.not_stable_yet(link, name, spec)
-        return changes if changes and (link.has_named_claim or self._is_of_stateful_set(link.pod)) else []
+        return changes if changes and (link.has_named_claim or self._is_replica(link.pod)) else []
 
-    def _is_of_stateful_set(self, pod: str) -> bool:
+    def _is_replica(self, pod: str) -> bool:
         # The name rules out most other pods, which saves listing their namespace.
         if not pod.rpartition("-")[2].isdigit():
             return False
         namespace, _, name = pod.partition("/")
         if namespace not in self._members:
             pods = self._list(PODS, namespace)
-            self._members[namespace] = {body["metadata"]["name"] for body in pods if _has_stateful_set(body)}
+            self._members[namespace] = {body["metadata"]["name"] for body in pods if replica_of(body)}
         return name in self._members[namespace]
 
     def _parameters(self, link: PodLink, device_class: JsonObject) -> JsonObject:
@@ -441,10 +442,6 @@ class Survey:
         if (objects := self._objects.list(kind, namespace)) is None and kind not in self.unread:
             self.unread.append(kind)
         return objects or ()
-
-
-def _has_stateful_set(pod: JsonObject) -> bool:
-    return any(owner.get("kind") == "StatefulSet" for owner in objects_at(pod, "metadata", "ownerReferences"))
 
 
 def _requests_class(claim: JsonObject, name: str) -> bool:
