@@ -35,6 +35,16 @@ def verdict(*arguments):
     return _status.verdict([diagnosed(*arguments)])
 
 
+def test_the_message_names_an_item_of_fixed_that_is_ignored():
+    dns = {"namespace": "infra", "podLabels": {"app": "dns"}}
+    fixed = [dns | {"addresses": [address]} for address in ("192.0.2.53", "2001:db8::53", "192.0.2.54")]
+    link = network(ranges=["192.0.2.0/24", "2001:db8::/64"], fixed=fixed)
+
+    reason, message = verdict(link, [offer()], reports())
+    assert reason == "Ready"
+    assert message.startswith("fixed[2] is ignored, because fixed[0] has the same pods, and both have IPv4 addresses")
+
+
 def test_only_nodes_with_a_healthy_device_that_fits_the_mtu_count():
     offers = [offer("a"), offer("b", parent_mtu=9000), offer("c", parent_mtu=9000, is_tainted=True)]
     link, diagnosis = diagnosed(network(mtu=9000), offers, reports(nodes="abc"))

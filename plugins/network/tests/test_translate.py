@@ -278,6 +278,12 @@ def test_fixed_addresses_change_only_the_pool():
     assert with_fixed == plain
 
 
+def test_the_pool_lists_the_mac_of_merged_items_once_as_older_agents_require():
+    items = [HUB, HUB | {"addresses": ["2001:db8::50"]}]
+    pool = objects(LAN | {"ranges": [*LAN["ranges"], "2001:db8::/64"], "fixed": items})["AddressPool"]
+    assert [item.get("mac") for item in pool["spec"]["fixed"]] == [HUB["mac"], None]
+
+
 def test_a_name_that_is_too_long_for_an_interface_needs_one_written():
     with pytest.raises(InvalidConfig, match=r"spec\.podIfName: is required.*15 characters"):
         objects(LAN, "a" * 16)
