@@ -87,6 +87,7 @@ def test_a_class_may_move_to_another_part_of_the_subnet():
     [
         (None, {}, True),
         ("StatefulSet", {}, True),
+        ("StrimziPodSet", {}, True),
         ("ReplicaSet", {}, False),
         (None, {"reservation": "r"}, False),
         (None, {"reservation": "r", "pool": "former"}, True),
@@ -96,7 +97,7 @@ def test_a_class_may_move_to_another_part_of_the_subnet():
 def test_a_pod_that_would_get_a_stable_address_is_outdated_until_it_has_one(owner, state, is_outdated):
     claim = running(POOL, pod="db-24", addresses=assigned(**state))
     claim["metadata"]["ownerReferences"] = [{"kind": "Pod"}] if owner else []
-    pod = {"kind": "Pod", "metadata": {"name": "db-24", "ownerReferences": [{"kind": owner}]}}
+    pod = {"kind": "Pod", "metadata": {"name": "db-24", "ownerReferences": [{"kind": owner, "name": "db"}]}}
 
     assert ("not stable yet" in kept(claim, pod, nic(POOL), pool(SMALL, stable="yes"))) == is_outdated
 

@@ -19,7 +19,6 @@ from http import HTTPStatus
 from typing import NamedTuple
 
 from dragoman_addresses.pool._identity import Identity, is_kubevirt, machine_instance, owners
-from dragoman_kit.pools.replicas import replica_of
 from dragoman_addresses.pool._pods import find_pod
 from dragoman_addresses.pool._reservations import (
     IPAM_CLAIM,
@@ -33,6 +32,7 @@ from dragoman_addresses.pool._reservations import (
 )
 from dragoman_addresses.pool._waiting import AddressUnavailable
 from dragoman_hookspecs import ApiRefused, AssignAddresses, Cluster, DeviceError, JsonObject, api_path
+from dragoman_kit.pools.replicas import replica_of
 
 API_VERSION = "k8s.cni.cncf.io/v1alpha1"
 IPAM_CLAIMS = f"/apis/{API_VERSION}/ipamclaims"

@@ -42,7 +42,6 @@ from dragoman_hookspecs import (
     select_parameters,
 )
 from dragoman_kit import schema
-from dragoman_kit.pools.replicas import replica_of
 from dragoman_kit.commands.kinds import (
     ADDRESS_POOLS,
     DEVICE_CLASSES,
@@ -56,6 +55,7 @@ from dragoman_kit.commands.kinds import (
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.labels import LabelSelector
 from dragoman_kit.namespace_access import NamespaceAccess
+from dragoman_kit.pools.replicas import replica_of
 
 type Outdated = Mapping[PodLink, Sequence[Change]]
 """The changes for each outdated link."""
