@@ -1,12 +1,16 @@
 """Messages to and from netfilter (nfnetlink.h), which serves nftables and connection tracking."""
 
+import errno
 import socket
 import struct
 
 from dragoman_kit.netlink import nlattr
 from dragoman_kit.netlink._rtnl import NLM_F_ACK, Rtnl
 
-__all__ = ["attributes", "commit", "connect", "descend", "message", "nested", "number", "string", "text"]
+__all__ = ["UNSUPPORTED", "attributes", "commit", "connect", "descend", "message", "nested", "number", "string", "text"]
+
+UNSUPPORTED = (errno.EOPNOTSUPP, errno.EAFNOSUPPORT, errno.EPROTONOSUPPORT)
+"""The errors of a kernel that lacks netfilter, a family or a hook."""
 
 _NETLINK_NETFILTER = 12
 _NETLINK_HEADER_BYTES = 16

@@ -39,7 +39,8 @@ _RULE_CHAIN, _RULE_EXPRESSIONS, _RULE_USER_DATA = 2, 4, 7
 _COMMENT_HEADER_BYTES = 2
 """A rule's comment is in its user data, after one byte each for the type and the length."""
 _SET, _ELEMENTS = 2, 3
-_SET_KEY_TYPE, _SET_KEY_BYTES, _SET_ID = 4, 5, 10
+_SET_FLAGS, _SET_KEY_TYPE, _SET_KEY_BYTES, _SET_ID = 3, 4, 5, 10
+_DYNAMIC = 0x20
 _BIG_ENDIAN_16 = 13
 """The type ``inet_service``, which only tells ``nft`` how to list a set."""
 _OBJECT_NAME, _OBJECT_DATA, _COUNTER_PACKETS = 2, 4, 2
@@ -161,11 +162,23 @@ class Table:
 
         ``sets`` has the 16-bit numbers of each set that the rules name, at most 4,095 of them.
         """
-        creation = (_NEW_TABLE, NLM_F_CREATE, b"")
+        nfnetlink.commit(self._netlink, *self.replacement((chain, rules), *more, sets=sets))
+
+    def replacement(
+        self, *chains: tuple[BaseChain, Iterable[bytes]], sets: Mapping[str, Iterable[int] | None] = frozendict()
+    ) -> list[_Request]:
+        """Return the requests of ``replace``, so that one ``nfnetlink.commit`` can change several tables.
+
+        A set that is None starts empty, and rules can add to it.
+        """
         contents = [request for id_, pair in enumerate(sets.items()) for request in _new_set(id_, *pair)]
-        contents += [request for pair in ((chain, rules), *more) for request in self._new_chain(*pair)]
-        # The first creation is there because deleting a missing table fails.
-        self._commit(creation, (_DELETE_TABLE, 0, b""), creation, *contents)
+        contents += [request for pair in chains for request in self._new_chain(*pair)]
+        return self.removal() + self._addressed((_NEW_TABLE, NLM_F_CREATE, b""), *contents)
+
+    def removal(self) -> list[_Request]:
+        """Return the requests that delete the table if it exists, for ``nfnetlink.commit``."""
+        # The creation is there because deleting a missing table fails.
+        return self._addressed((_NEW_TABLE, NLM_F_CREATE, b""), (_DELETE_TABLE, 0, b""))
 
     def delete(self) -> None:
         """Delete the table if it exists."""
@@ -195,17 +208,21 @@ class Table:
         return _dump(self._netlink, type_, self._family, self._table, *attributes)
 
     def _commit(self, *requests: _Request) -> None:
-        messages = ((type_, flags, self._message(attributes)) for type_, flags, attributes in requests)
-        nfnetlink.commit(self._netlink, *messages)
+        nfnetlink.commit(self._netlink, *self._addressed(*requests))
+
+    def _addressed(self, *requests: _Request) -> list[_Request]:
+        return [(type_, flags, self._message(attributes)) for type_, flags, attributes in requests]
 
     def _message(self, attributes: bytes) -> bytes:
         return nfnetlink.message(_FAMILIES[self._family], self._table, attributes)
 
 
-def _new_set(id_: int, name: str, numbers: Iterable[int]) -> Iterator[_Request]:
+def _new_set(id_: int, name: str, numbers: Iterable[int] | None) -> Iterator[_Request]:
     key = number(_SET_KEY_TYPE, _BIG_ENDIAN_16) + number(_SET_KEY_BYTES, 2)
-    yield _NEW_SET, NLM_F_CREATE, string(_SET, name) + key + number(_SET_ID, id_)
-    yield _new_elements(name, (each.to_bytes(2) for each in numbers))
+    flags = number(_SET_FLAGS, _DYNAMIC if numbers is None else 0)
+    yield _NEW_SET, NLM_F_CREATE, string(_SET, name) + key + flags + number(_SET_ID, id_)
+    if numbers is not None:
+        yield _new_elements(name, (each.to_bytes(2) for each in numbers))
 
 
 def _new_elements(set_: str, keys: Iterable[bytes]) -> _Request:

@@ -6,6 +6,7 @@
 ``LinkWatcher`` follows the state of links in pods.
 ``delete_inside`` deletes a link that was created in the pod.
 ``drop_vlan_tags`` keeps a pod from sending into certain VLANs.
+``mute_link`` silences a standby's link. ``probe_muted``, ``unmute_link`` and ``announce_link`` are its takeover.
 ``conflicts_on_host`` probes for addresses that a link of the node is about to get.
 The module ``source_routing`` keeps a link's routing table in line with addresses that change later.
 """
@@ -17,11 +18,12 @@ from dragoman_kit.pod._created import delete_inside
 from dragoman_kit.pod._dhcp.leases import Leases
 from dragoman_kit.pod._link_watcher import LinkChanges, LinkWatcher
 from dragoman_kit.pod._links import find_inside, move_in, snapshot
-from dragoman_kit.pod._muting import set_muted
+from dragoman_kit.pod._muting import mute_link, muting_obstacle, set_muted, unmute_link
 from dragoman_kit.pod._neighbours import address_holders, announce
 from dragoman_kit.pod._open_link import open_link
 from dragoman_kit.pod._restore import move_back
 from dragoman_kit.pod._routing.numbers import FALLBACK_METRIC
+from dragoman_kit.pod._takeover import announce_link, probe_muted
 from dragoman_kit.pod._vlan_tags import drop_vlan_tags
 
 __all__ = [
@@ -33,6 +35,7 @@ __all__ = [
     "LinkWatcher",
     "address_holders",
     "announce",
+    "announce_link",
     "conflicts_on_host",
     "delete_inside",
     "drop_vlan_tags",
@@ -40,7 +43,11 @@ __all__ = [
     "find_inside",
     "move_back",
     "move_in",
+    "mute_link",
+    "muting_obstacle",
     "open_link",
+    "probe_muted",
     "set_muted",
     "snapshot",
+    "unmute_link",
 ]

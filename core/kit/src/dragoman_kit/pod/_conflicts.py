@@ -63,7 +63,7 @@ def probe(
     Otherwise such a link goes without. Any probe raises ``DeviceError`` if the link with this ``identity`` has just
     sent too many packets. ``likely_routers`` are as in ``HolderSearch``.
     """
-    _refuse_node_addresses(link, addresses, host_link)
+    refuse_node_addresses(link, addresses, host_link)
 
     sender_netns, index = (netns.own(), host_link) if host_link else (target, link.index)
     if required:
@@ -142,7 +142,7 @@ def _describe(address: str, holder: Holder, link: LinkInfo) -> str:
     return f"address {address} is already used by {holder.mac} on the network of link {link.name}"
 
 
-def _refuse_node_addresses(link: LinkInfo, addresses: Sequence[str], host_link: int | None) -> None:
+def refuse_node_addresses(link: LinkInfo, addresses: Sequence[str], host_link: int | None) -> None:
     """Raise ``AddressConflict`` if the host link that sends the probes has one of the addresses.
 
     That is ``host_link``, or the parent of a macvlan link. It never receives these probes, so it cannot answer them.

@@ -96,9 +96,12 @@ class HolderSearch:
                 holders[str(address.ip)] = holder
         return holders
 
+    def may_start(self) -> bool:
+        """Return whether the limit on ARP leaves enough packets for this probe and its announcements."""
+        return self.history.arp_left() >= min(self._ipv4_count() * _LEAST_PACKETS + self._sample_packets(), ARP_LIMIT)
+
     def _check_rate(self) -> None:
-        left = self.history.arp_left()
-        if left < min(self._ipv4_count() * _LEAST_PACKETS + self._sample_packets(), ARP_LIMIT):
+        if not self.may_start():
             ips = " and ".join(str(address.ip) for address in self.addresses)
             raise DeviceError(f"{ips} is probed at the next attempt, because switches limit the rate of ARP")
 

@@ -1,19 +1,49 @@
-"""Mute a link: nftables drops what the pod's kernel sends on it.
+"""Mute a link with nftables: wholly for a standby, or only the pod's kernel for the target of a guest's migration.
 
-This is for a link that must send nothing by itself. Sysctls are not enough for that, because none stops the kernel's
-MLD reports and neighbour advertisements.
+Sysctls are not enough, because none stops the kernel's MLD reports and neighbour advertisements. The tables are in the
+pod's network namespace, so a link that leaves the pod is not muted. A standby has three:
+
+    family       drops
+    inet, arp    the IP and ARP packets that the pod's kernel sends or receives on the link
+    netdev       all other frames, such as those of packet sockets, but for the agent's probes
+
+The table ``netdev`` lets ARP and neighbour discovery in, so that a probe's socket hears its answers. The other two
+tables keep those packets from the kernel.
+
+An agent of 0.1.9 unmutes a link by deleting only ``inet`` and ``arp``. So ``netdev`` opens for good as soon as the
+kernel's own ARP or neighbour discovery reaches it, which cannot happen while the other two exist.
+
+No rule stops an AF_XDP socket, or hides arriving frames from a capture. Muting is no barrier against a hostile pod.
 """
 
 import contextlib
+import errno
+import functools
+import ipaddress
+import socket
+from collections.abc import Iterator, Sequence
 
-from dragoman_hookspecs import Netns
+from dragoman_hookspecs import DeviceError, Netns
 from dragoman_kit import netns
 from dragoman_kit.host import tags
-from dragoman_kit.netlink import _nft_rules, nfnetlink, step
+from dragoman_kit.netlink import Netlink, _nft_rules, nfnetlink, step
+from dragoman_kit.netlink._rtnl import Rtnl
 from dragoman_kit.netlink.nftables import BaseChain, Table
+from dragoman_kit.pod._packets import ARP, IPV6
 
-_HOOKS = {"inet": "postrouting", "arp": "output"}
-"""By family. IP comes first, so that it is muted also on a kernel without the family arp."""
+PROBE_MARK = 0x44524D50
+"""The mark of the packets that may leave a muted link. It is removed there, since the node has its own use for marks."""
+
+_OUTGOING = {"inet": "postrouting", "arp": "output"}
+"""The hooks by family. IP comes first, so that a guest's is muted also on a kernel without the family arp."""
+_INCOMING = {"inet": "prerouting", "arp": "input"}
+_PRIORITY = -500
+"""Before connection tracking, policies and the source check, which are not to count what a standby drops."""
+_OPEN = "open"
+"""The set in the table ``netdev`` that has an element once that table lets everything pass."""
+_ARP_SENDER_AT = 14
+_NEXT_HEADER_AT, _ICMPV6 = 6, bytes([58])
+_ICMPV6_TYPE_AT, _SOLICITATION, _ADVERTISEMENT = 40, bytes([135]), bytes([136])
 
 
 def set_muted(target: Netns, interface: str, *, muted: bool) -> None:
@@ -21,18 +51,116 @@ def set_muted(target: Netns, interface: str, *, muted: bool) -> None:
 
     The link need not exist yet. Frames from a bridge, an upper link or a packet socket always pass.
     """
-    name = f"dragoman-mute-{tags.digest(interface, 8)}"
-    with (
-        step(f"{'mute' if muted else 'unmute'} link {interface}"),
-        netns.opened(target) as handle,
-        netns.entered(handle),
-        contextlib.closing(nfnetlink.connect()) as netlink,
-    ):
-        for family, hook in _HOOKS.items():
-            table = Table(netlink, family, name)
+    with step(f"{'mute' if muted else 'unmute'} link {interface}"), _netfilter(target) as netlink:
+        for family, hook in _OUTGOING.items():
+            table = _table(netlink, family, interface)
             if not muted:
                 table.delete()
                 continue
             with step(f"mute link {interface}, which needs a kernel with CONFIG_NF_TABLES_{family.upper()}"):
                 rule = _nft_rules.leaves_by(interface) + _nft_rules.drop()
                 table.replace(BaseChain(name="outgoing", hook=hook), [rule])
+
+
+def mute_link(target: Netns, interface: str, *, addresses: Sequence[str] = ()) -> None:
+    """Drop all frames of a pod's link, both ways, but for those of ``probe_muted``. Raises ``DeviceError``.
+
+    It is one transaction, and may be repeated. ``addresses`` are those that the link is yet to get.
+    """
+    with step(f"mute link {interface}"), _netfilter(target) as netlink:
+        with Netlink() as inside:
+            if (link := inside.link(interface)) is None:
+                raise DeviceError(f"the pod has no link {interface}")
+            present = [entry.get("local") or entry["address"] for entry in inside.addresses(link.index)]
+        ips = {ipaddress.ip_interface(address).ip for address in (*addresses, *present)}
+        ipv4 = sorted(ip.packed for ip in ips if ip.version == 4)
+        nfnetlink.commit(netlink, *_muting_requests(netlink, interface, ipv4))
+
+
+def unmute_link(target: Netns, interface: str) -> None:
+    """Undo ``mute_link``, without announcing anything. The link need not exist or be muted. Raises ``DeviceError``."""
+    with step(f"unmute link {interface}"):
+        try:
+            with _netfilter(target) as netlink:
+                tables = (_table(netlink, family, interface) for family in ("netdev", *_OUTGOING))
+                if removals := [request for table in tables if table.is_active() for request in table.removal()]:
+                    nfnetlink.commit(netlink, *removals)
+        except OSError as error:
+            if error.errno not in nfnetlink.UNSUPPORTED:
+                raise
+
+
+def muting_obstacle() -> str:
+    """Return why this node cannot mute a link and probe on it, or "". Raises ``DeviceError`` if that is unknown."""
+    with step("check whether this node can mute a link"):
+        try:
+            _try_muting()
+        except PermissionError:
+            return "the agent lacks the capability CAP_NET_ADMIN or CAP_NET_RAW"
+        except OSError as error:
+            # ENOENT: a type of chain is missing. EINVAL: netfilter has no nftables.
+            if error.errno not in (*nfnetlink.UNSUPPORTED, errno.ENOENT, errno.EINVAL):
+                raise
+            return (
+                "this node's kernel lacks CONFIG_NETFILTER_EGRESS (Linux 5.16 or newer), "
+                "or nftables with the families netdev, inet and arp"
+            )
+    return ""
+
+
+@functools.cache
+def _try_muting() -> None:
+    """Create and delete the tables in one transaction, so that they never apply. Only success is cached."""
+    socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM).close()
+    with contextlib.closing(nfnetlink.connect()) as netlink:
+        removals = [request for family in ("netdev", *_OUTGOING) for request in _table(netlink, family, "lo").removal()]
+        nfnetlink.commit(netlink, *_muting_requests(netlink, "lo", ipv4=()), *removals)
+
+
+def _muting_requests(netlink: Rtnl, interface: str, ipv4: Sequence[bytes]) -> Iterator[tuple[int, int, bytes]]:
+    drop = _nft_rules.drop()
+    for family, hook in _OUTGOING.items():
+        outgoing = [_nft_rules.leaves_by(interface) + drop]
+        if family == "arp":  # By default, each link of a pod answers for the addresses of all.
+            outgoing += [_nft_rules.packet_has(_ARP_SENDER_AT, ip) + drop for ip in ipv4]
+        incoming = [_nft_rules.enters_by(interface) + drop]
+        yield from _table(netlink, family, interface).replacement(
+            (BaseChain(name="outgoing", hook=hook, priority=_PRIORITY), outgoing),
+            (BaseChain(name="incoming", hook=_INCOMING[family], priority=_PRIORITY), incoming),
+        )
+    yield from _table(netlink, "netdev", interface).replacement(*_frame_chains(interface), sets={_OPEN: None})
+
+
+def _frame_chains(interface: str) -> Iterator[tuple[BaseChain, list[bytes]]]:
+    """Yield the chains of the table ``netdev``."""
+    accept, drop = _nft_rules.accept(), _nft_rules.drop()
+    is_icmpv6 = _nft_rules.has_protocol(IPV6) + _nft_rules.packet_has(_NEXT_HEADER_AT, _ICMPV6)
+    resolution = [
+        _nft_rules.has_protocol(ARP),
+        is_icmpv6 + _nft_rules.packet_has(_ICMPV6_TYPE_AT, _SOLICITATION),
+        is_icmpv6 + _nft_rules.packet_has(_ICMPV6_TYPE_AT, _ADVERTISEMENT),
+    ]
+    once_open = _nft_rules.is_flag_raised(_OPEN) + accept
+
+    incoming = [once_open, *(match + accept for match in resolution), drop]
+    yield BaseChain(name="incoming", hook="ingress", device=interface, priority=_PRIORITY), incoming
+
+    outgoing = [
+        _nft_rules.has_mark(PROBE_MARK) + _nft_rules.clear_mark() + accept,
+        once_open,
+        _nft_rules.is_from_program() + drop,
+        *(match + _nft_rules.raise_flag(_OPEN) + accept for match in resolution),
+        drop,
+    ]
+    yield BaseChain(name="outgoing", hook="egress", device=interface, priority=_PRIORITY), outgoing
+
+
+def _table(netlink: Rtnl, family: str, interface: str) -> Table:
+    return Table(netlink, family, f"dragoman-mute-{tags.digest(interface, 8)}")
+
+
+@contextlib.contextmanager
+def _netfilter(target: Netns) -> Iterator[Rtnl]:
+    """Enter a pod's namespace, and yield a socket to its netfilter."""
+    with netns.opened(target) as handle, netns.entered(handle), contextlib.closing(nfnetlink.connect()) as netlink:
+        yield netlink

@@ -28,10 +28,11 @@ _ARP_REQUEST = struct.pack("!HHBBH", 1, 0x0800, 6, 4, 1)
 _MAX_ADDRESSES, _MAX_ANSWERS = 16, 64
 """How many addresses ``address_holders`` asks for at a time, and how many answers of a round are kept."""
 # IPv6 neighbour discovery: the protocol and message types, the flags of an advertisement, and the options' headers.
-_ICMPV6, _SOLICITATION, _ADVERTISEMENT = 58, 135, 136
+_ICMPV6, _ROUTER_SOLICITATION, _SOLICITATION, _ADVERTISEMENT = 58, 133, 135, 136
 _ROUTER, _OVERRIDE = 0x80, 0x20
 _SOURCE_MAC_OPTION, _TARGET_MAC_OPTION = b"\x01\x01", b"\x02\x01"
 _ALL_NODES = ipaddress.ip_address("ff02::1").packed
+_ALL_ROUTERS = ipaddress.ip_address("ff02::2").packed
 _SOLICITED_NODES = ipaddress.ip_address("ff02::1:ff00:0").packed[:13]
 """The prefix of the multicast group to which a solicitation goes. The last three bytes of the address follow."""
 
@@ -176,9 +177,12 @@ class Resolver:
 
 
 @contextlib.contextmanager
-def resolver(target: Netns, link: LinkInfo, addresses: Sequence[str]) -> Iterator[Resolver]:
-    """Yield a resolver for the families of these addresses. Raises ``OSError``."""
+def resolver(target: Netns, link: LinkInfo, addresses: Sequence[str], *, mark: int = 0) -> Iterator[Resolver]:
+    """Yield a resolver for the families of these addresses, whose packets have the ``mark``. Raises ``OSError``."""
     with _sockets(target, link, addresses) as sockets:
+        if mark:
+            for socket in sockets.values():
+                socket.set_mark(mark)
         yield Resolver(sockets)
 
 
@@ -193,6 +197,13 @@ def announce(target: Netns, link: LinkInfo, addresses: Sequence[str], *, router:
             else:
                 body = flags + ip + _TARGET_MAC_OPTION + socket.mac
                 socket.send(_icmp(ip, _ALL_NODES, _ADVERTISEMENT, body), _group_mac(_ALL_NODES))
+
+
+def solicit_routers(target: Netns, link: LinkInfo, link_local: str) -> None:
+    """Ask the IPv6 routers for an advertisement, from the link's link-local address. Raises ``OSError``."""
+    with _sockets(target, link, [link_local]) as sockets:
+        source, body = ipaddress.ip_address(link_local).packed, bytes(4) + _SOURCE_MAC_OPTION + sockets[6].mac
+        sockets[6].send(_icmp(source, _ALL_ROUTERS, _ROUTER_SOLICITATION, body), _group_mac(_ALL_ROUTERS))
 
 
 def announce_on_carrier(

@@ -60,6 +60,10 @@ class PacketSocket:
         """Receive a multicast MAC on the link with that index while this socket is open."""
         self._socket.setsockopt(_SOL_PACKET, _ADD_MEMBERSHIP, struct.pack("=iHH8s", index, 0, len(group), group))
 
+    def set_mark(self, mark: int) -> None:
+        """Mark the packets that this socket sends, so that nftables can recognize them."""
+        self._socket.setsockopt(socket.SOL_SOCKET, socket.SO_MARK, mark)
+
     def send(self, payload: bytes, mac: bytes) -> None:
         """Send a packet. One that the link drops counts as lost on the wire."""
         try:

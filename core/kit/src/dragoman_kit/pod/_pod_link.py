@@ -34,7 +34,7 @@ from dragoman_kit.host import _lifetimes, tags
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure, _ebpf, step, sysctl
 from dragoman_kit.netlink._link_snapshot import LinkSnapshot
 from dragoman_kit.netlink._linkinfo import OFFLOAD_SIZES
-from dragoman_kit.pod import _conflicts, _inherited, _neighbours, _probe_history, _shaping, _source_selection
+from dragoman_kit.pod import _conflicts, _inherited, _muting, _neighbours, _probe_history, _shaping, _source_selection
 from dragoman_kit.pod._dhcp.lease_file import LeasedLink
 from dragoman_kit.pod._dhcp.leases import Leases
 from dragoman_kit.pod._routing import changes, cluster, confinement, link_tables, numbers, owners, remote, subnets
@@ -74,6 +74,8 @@ class PodLink:
         addresses = [_configure.address_entry(address) for address in self.parameters.addresses]
         inherited = self._inherited_addresses()
 
+        if self.safeguards.muted:
+            _muting.mute_link(self.target, self.link.name, addresses=self.parameters.addresses)
         with step(f"set the group of link {self.link.name}"):
             owners.mark_attached(self.netlink, self.link)
         self._set_link(with_mac=not self._hides_mac())
@@ -262,6 +264,8 @@ class PodLink:
                 sysctl.write(self.proc, "ipv6", self.link.name, {"mtu": mtu})
 
     def _probes(self) -> bool:
+        if self.safeguards.muted:
+            return False
         by_default = self.safeguards.probe and _conflicts.can_probe(self.link)
         return bool(self.parameters.addresses) and (self.parameters.detect_conflicts or by_default)
 
@@ -474,7 +478,7 @@ class PodLink:
         without a ``kind``) has no carrier yet at that moment, so its addresses are announced once it has carrier.
         """
         is_hardware = self.link.kind is None
-        if not (was_probed or is_hardware) or not _neighbours.is_ethernet(self.link):
+        if self.safeguards.muted or not (was_probed or is_hardware) or not _neighbours.is_ethernet(self.link):
             return
 
         # The claim's sysctls can turn the announcements off for a family.

@@ -38,6 +38,12 @@ class ProbeHistory:
         """Count a packet."""
         self._sent_at.append(time.monotonic())
 
+    def forget_old_samples(self) -> None:
+        """Drop the samples once they are old. ``of`` does that only for a link that has paused its probes."""
+        if time.monotonic() - self.began_at > _KEEP_SECONDS:
+            self.samples.clear()
+            self.began_at = time.monotonic()
+
     def arp_left(self) -> int:
         """Return how many ARP packets the link may send now."""
         since = time.monotonic() - _WINDOW_SECONDS

@@ -16,7 +16,6 @@ can change a tag after the hook.
 """
 
 import contextlib
-import errno
 from collections.abc import Collection
 
 from dragoman_hookspecs import DeviceError, Netns
@@ -32,7 +31,6 @@ _TYPE_OFFSETS = (12, 16, 20)
 _VLAN_ID = 0x0FFF
 _PRIORITY = (1 << 30) + 1
 """After other chains, which may rewrite a frame, or count it as the source check does."""
-_UNSUPPORTED = (errno.EOPNOTSUPP, errno.EAFNOSUPPORT, errno.EPROTONOSUPPORT)
 
 
 def drop_vlan_tags(target: Netns, interface: str, vlans: Collection[int]) -> None:
@@ -51,7 +49,7 @@ def drop_vlan_tags(target: Netns, interface: str, vlans: Collection[int]) -> Non
             with contextlib.closing(nfnetlink.connect()) as netlink:
                 _write(Table(netlink, "netdev", name), interface, vlans)
         except OSError as error:
-            if error.errno not in _UNSUPPORTED:
+            if error.errno not in nfnetlink.UNSUPPORTED:
                 raise
             if vlans:
                 raise DeviceError(
