@@ -32,7 +32,7 @@ from dragoman_kit.netlink.nftables import BaseChain, Table
 from dragoman_kit.pod._packets import ARP, IPV6
 
 PROBE_MARK = 0x44524D50
-"""The mark of the packets that may leave a muted link. It is removed there, since the node has its own use for marks."""
+"""The mark of the packets that may leave a muted link. It is removed there, since the node uses marks too."""
 
 _OUTGOING = {"inet": "postrouting", "arp": "output"}
 """The hooks by family. IP comes first, so that a guest's is muted also on a kernel without the family arp."""
