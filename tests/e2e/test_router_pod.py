@@ -88,6 +88,23 @@ async def start(make_harness, sides, networks, *, claims, security=NO_RAW):
     return harness
 
 
+@pytest.mark.extended
+async def test_of_two_routers_with_a_claim_for_each_link_one_starts(make_harness, sides):
+    harness = await start(make_harness, sides, [body for side in sides for body in side.network()], claims=[["left"], ["right"]])
+    await harness.ended("router")
+
+    for name, order in (("one", ("left", "right")), ("two", ("right", "left"))):
+        pod = objects.pod(name, templates={template: template for template in order})
+        pod["metadata"]["labels"] = {"app": "router"}
+        harness.apply(pod)
+    await harness.until(lambda: "Running" in map(harness.phase, ("one", "two")), "one of them runs")
+
+    winner, loser = sorted(("one", "two"), key=lambda name: harness.phase(name) != "Running")
+    assert_routed(*sides)
+    await harness.ended(winner)
+    await harness.running(loser)
+
+
 def listener():
     port = socket.socket(socket.AF_INET6, socket.SOCK_DGRAM)
     port.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 0)

@@ -16,6 +16,7 @@ from dragoman_hookspecs import Context, Problem, RunController, hookimpl
 lazy from dragoman_addresses.controller._accounting import Accounting
 lazy from dragoman_addresses.controller._dead_nodes import DeadNodes
 lazy from dragoman_addresses.controller._duplicates import Duplicates
+lazy from dragoman_addresses.controller._fixed_uses import FixedUses
 lazy from dragoman_addresses.controller._ipam_claims import IpamClaims
 lazy from dragoman_addresses.controller._last_uses import LastUses
 lazy from dragoman_addresses.controller._outside_pool import OutsidePool
@@ -48,6 +49,7 @@ class AddressController:
         reservations = Reservations(cluster, self._context_of(Reservations), watches, self._settings)
         restored = RestoredObjects(cluster, self._context, watches)
         last_uses = LastUses(cluster, self._context, watches)
+        fixed_uses = FixedUses(cluster, self._context, watches, self._settings.retention_seconds)
         outside_pool = OutsidePool(cluster, self._context, watches, self._settings.retention_seconds)
         dead_nodes = DeadNodes(cluster, self._context, watches, self._settings.grace_seconds)
         ipam_claims = IpamClaims(controllers.RepairLimiter(cluster), self._context, watches)
@@ -56,7 +58,7 @@ class AddressController:
         request.metrics(lambda: "".join(generate_latest(part).decode() for part in (accounting, duplicates)))
         queues: list[controllers.WorkQueue[Any]] = [*accounting.queues, *duplicates.queues, *restored.queues]
         queues += (*reservations.queues, *dead_nodes.queues, *ipam_claims.queues, *entries.queues)
-        queues += (last_uses.queue, outside_pool.queue)
+        queues += (last_uses.queue, fixed_uses.queue, outside_pool.queue)
         with closing(accounting), closing(ipam_claims), closing(entries):
             controllers.run(request.stopped, watches.informers, queues)
 

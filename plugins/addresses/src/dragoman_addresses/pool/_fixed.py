@@ -7,25 +7,38 @@ A reservation that no pod holds may still have the address: that of a replica fr
 slot before an edit or a rename. It gives the address up when a pod needs it, so an edit that is undone frees nothing.
 """
 
-import secrets
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 
-from dragoman_addresses.pool._identity import Identity, blank_reservation, machine_instance, stateful_set_member
+from dragoman_addresses.pool._identity import Identity, blank_reservation
 from dragoman_addresses.pool._reservations import FIXED, KIND, Owner, Reservation, list_reservations, read_reservation
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.spec import BLOCKS, Pool
 from dragoman_hookspecs import AssignAddresses, Cluster, DeviceError, JsonObject, api_path
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.pools import ipset
-from dragoman_kit.pools.fixed import Slot, first_match
+from dragoman_kit.pools.fixed import FixedItem, Slot, first_match
+from dragoman_kit.pools.replicas import replica_of
+
+type Stored = dict[Slot, Reservation]
+
+
+def item_of(pool: Pool, pod: JsonObject) -> FixedItem | None:
+    """Return the item that matches a pod."""
+    replica = replica_of(pod)
+    namespace, labels = text_at(pod, "metadata", "namespace"), object_at(pod, "metadata", "labels")
+    return first_match(pool.fixed, namespace, labels, replica.set_name if replica else None)
 
 
 def slots_of(pool: Pool, pod: JsonObject) -> tuple[Slot, ...]:
-    """Return the slots of which a pod gets one."""
-    replica = stateful_set_member(pod)
-    namespace, labels = text_at(pod, "metadata", "namespace"), object_at(pod, "metadata", "labels")
-    item = first_match(pool.fixed, namespace, labels, replica.name if replica else None)
+    """Return the slots of which a pod gets one, unless they are kept from it (see ``_jobs``)."""
+    item, replica = item_of(pool, pod), replica_of(pod)
     return item.slots_of(replica.ordinal if replica else None) if item else ()
+
+
+def item_for(reservation: Reservation, pool: Pool) -> FixedItem | None:
+    """Return the item that has a reservation's slot."""
+    slot = _slot_of(reservation, pool)
+    return next((item for item in pool.fixed if slot in item.slots), None)
 
 
 def owner_of(slot: Slot) -> Owner:
@@ -62,67 +75,21 @@ def check_static(request: AssignAddresses, pool: Pool) -> None:
             raise DeviceError(f"the static address {ipset.ip(address)} is a fixed address of {title}; choose another")
 
 
-def identify(
-    cluster: Cluster,
-    pod: JsonObject | None,
-    request: AssignAddresses,
-    pool: Pool,
-    driver: str,
-    is_leased: Callable[[str], bool],
-) -> Identity | None:
-    """Return the identity of a device that gets fixed addresses. Raises ``DragomanError``.
-
-    ``is_leased`` returns whether this node has a lease.
-    """
-    if pod is None or pod["metadata"]["uid"] != request.pod_uid:
-        return None
-    # A claim that asks for other addresses gets those.
-    requested = {ipset.family(ipset.number(text)) for text in request.allocation.parameters.requested_addresses}
-    slots = [slot for slot in slots_of(pool, pod) if not requested.issuperset(map(ipset.family, slot.addresses))]
-    if not slots:
-        return None
-    if slots[0].mac and not (request.takes_mac or request.was_prepared):
-        raise DeviceError(
-            f"{pool.origin or pool.title} fixes the MAC {slots[0].mac} for this pod, but its link cannot have a MAC of "
-            "its own; remove mac from that item of fixed"
-        )
-
-    namespace, machine = request.allocation.claim_namespace, machine_instance(pod)
-    identities = [
-        Identity(
-            _blank(driver, pool, namespace, slot),
-            instance=machine.uid if machine else "",
-            fixed=slot,
-        )
-        for slot in slots
-    ]
-    stored = _stored(cluster, identities)
-    for identity in identities:
-        for holder in stored[identity.blank.name].holders:
-            if holder.pod_uid == request.pod_uid and holder.lease != request.lease.id and is_leased(holder.lease):
-                return None  # A pod's further links use the ranges.
-            if holder.lease == request.lease.id or (holder.instance and holder.instance == identity.instance):
-                return identity
-
-    # One that has its addresses already need not wait for another pod's block. Chance keeps new pods apart.
-    free = [identity for identity in identities if not stored[identity.blank.name].holders]
-    ready = [identity for identity in free if stored[identity.blank.name].addresses]
-    return secrets.choice(ready or free or identities[:1])
+def reservations_of(cluster: Cluster, driver: str, pool: Pool, namespace: str, slots: Sequence[Slot]) -> Stored:
+    """Return the reservation of each slot; a blank one if it does not exist. Raises ``DragomanError``."""
+    blanks = {slot: blank_of(driver, pool, namespace, slot) for slot in slots}
+    if len(slots) == 1:
+        found = list(filter(None, [read_reservation(cluster, blanks[slots[0]].name)]))
+    else:
+        found = list_reservations(cluster, {"spec.pool": pool.name, "spec.namespace": namespace})
+    by_name = {reservation.name: reservation for reservation in found}
+    return {slot: by_name.get(blank.name, blank) for slot, blank in blanks.items()}
 
 
-def _blank(driver: str, pool: Pool, namespace: str, slot: Slot) -> Reservation:
+def blank_of(driver: str, pool: Pool, namespace: str, slot: Slot) -> Reservation:
+    """Return a slot's reservation as it would be created."""
     blank = blank_reservation(driver, pool.name, namespace, owner_of(slot), device="")
     return Reservation(blank.body | {"spec": blank.body["spec"] | {"mac": slot.mac or blank.mac}})
-
-
-def _stored(cluster: Cluster, identities: Sequence[Identity]) -> dict[str, Reservation]:
-    """Return the reservation of each identity by its name; a blank one if it does not exist."""
-    first = identities[0].blank
-    if len(identities) == 1:
-        found = list(filter(None, [read_reservation(cluster, first.name)]))
-    else:
-        found = list_reservations(cluster, {"spec.pool": first.pool, "spec.namespace": first.namespace})
-    return {each.name: each for each in (*(identity.blank for identity in identities), *found)}
 
 
 def vacate(cluster: Cluster, identity: Identity, pool: Pool, lease: str) -> bool:

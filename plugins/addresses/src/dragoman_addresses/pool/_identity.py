@@ -54,9 +54,11 @@ class Identity(NamedTuple):
     is_of_kubevirt: bool = False
     """Whether KubeVirt has chosen the name of its IPAMClaim, so that the user cannot name another."""
     last_use: str = ""
-    """For a replica, the value of the annotation ``LAST_USE``."""
+    """For a replica or a fixed address, the value of the annotation ``LAST_USE``."""
     fixed: Slot | None = None
     """The fixed addresses that the reservation is for."""
+    is_only_fixed_link: bool = True
+    """False if another pool has fixed addresses for the same pod."""
 
 
 class _Device(NamedTuple):
@@ -147,6 +149,14 @@ def _devices(claim: JsonObject, name_in_pod: str) -> Iterator[_Device]:
                 parameters, device_class = _parameters(config, result), classes.get(result["request"], "")
                 source = text_at(parameters, "addressFrom", "pool"), text_at(parameters, "ipamClaim", "name")
                 yield _Device(f"{name_in_pod}/{request}/{position}", result["driver"], device_class, source)
+
+
+def allocated_links(claim: JsonObject) -> Iterator[tuple[JsonObject, JsonObject]]:
+    """Yield a claim's allocation results, each with its merged parameters, except those for admin access."""
+    allocated = object_at(claim, "status", "allocation", "devices")
+    for result in objects_at(allocated, "results"):
+        if not result.get("adminAccess"):
+            yield result, _parameters(objects_at(allocated, "config"), result)
 
 
 def _requested_link(config: Sequence[JsonObject], result: JsonObject, device_class: str) -> shared_links.RequestedLink:

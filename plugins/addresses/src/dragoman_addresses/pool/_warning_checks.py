@@ -1,6 +1,7 @@
 """Runs checks in the background that can only end in a warning, so that no pod waits for their API requests.
 
-The provider uses this to warn a virtual machine whose addresses would not survive a migration.
+The provider uses this to warn a virtual machine whose addresses would not survive a migration, and a Job from
+which a fixed address is kept.
 """
 
 import logging

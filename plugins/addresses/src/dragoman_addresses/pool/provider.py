@@ -20,6 +20,7 @@ from http import HTTPStatus
 
 from dragoman_addresses.pool import _fixed, _groups, _ipam_claims, _known, _namespaces, _version
 from dragoman_addresses.pool._choices import Choices
+from dragoman_addresses.pool._fixed_links import FixedLinks
 from dragoman_addresses.pool._full_pool import FullPools
 from dragoman_addresses.pool._guests import GuestLink
 from dragoman_addresses.pool._identity import Identity, identify
@@ -181,6 +182,14 @@ class _Session:
         self._full_pools = FullPools(cluster, self._blocks)
         self._allocator = NodeAllocator(self._blocks, leases, time.monotonic, known.unrecorded)
         self._cache = PoolCache(cluster, self._blocks, self._wakeup.set)
+        self._fixed_links = FixedLinks(
+            cluster=cluster,
+            driver=self._driver,
+            warnings=self._warning_checks,
+            read_pool=self._cache.pool,
+            is_leased=self._stable.has_lease,
+            is_assigned=self._assigned.__contains__,
+        )
         self._whereabouts = Whereabouts(
             cluster, context.node_name, context.driver_name, time.monotonic, ip_pools, self._wakeup.set
         )
@@ -353,7 +362,7 @@ class _Session:
             return claimed
         with setup_advice(pool):
             pod = self._pods.find(request) if pool.fixed else None
-            if fixed := _fixed.identify(self._cluster, pod, request, pool, self._driver, self._stable.has_lease):
+            if fixed := self._fixed_links.identify(request, pod, pool):
                 return fixed
             stable = identity() if pool.stable or pool.hand_edited else None
             # Turning ``stable`` off by hand in a generated pool takes nobody's reservation out of use.
