@@ -90,7 +90,10 @@ async def start(make_harness, sides, networks, *, claims, security=NO_RAW):
 
 @pytest.mark.extended
 async def test_of_two_routers_with_a_claim_for_each_link_one_starts(make_harness, sides):
-    harness = await start(make_harness, sides, [body for side in sides for body in side.network()], claims=[["left"], ["right"]])
+    harness = await start(
+        make_harness, sides, [body for side in sides for body in side.network()], claims=[["left"], ["right"]]
+    )
+    harness.delete_pod("router")
     await harness.ended("router")
 
     for name, order in (("one", ("left", "right")), ("two", ("right", "left"))):
@@ -101,7 +104,7 @@ async def test_of_two_routers_with_a_claim_for_each_link_one_starts(make_harness
 
     winner, loser = sorted(("one", "two"), key=lambda name: harness.phase(name) != "Running")
     assert_routed(*sides)
-    await harness.ended(winner)
+    harness.delete_pod(winner)
     await harness.running(loser)
 
 
