@@ -12,6 +12,7 @@ import pytest
 from dragoman_bridge._parameters import BridgeParameters
 from dragoman_hookspecs import CheckLink, CheckTakeover, DeviceError, Ethtool, SweepLinks
 from dragoman_kit import netns, schema
+from dragoman_kit import pod as kit
 from dragoman_kit.hardware._ethtool import Driver
 from dragoman_kit.managers import StackedParameters
 from dragoman_kit.netlink import Netlink
@@ -26,6 +27,7 @@ from tests.policy import frames, packets
 from tests.policy.frames import Frame, arrivals, packet_socket, passing, qdisc_bypass, xdp_socket
 from tests.policy.kernels import install_nft
 from tests.policy.two_pods import TwoPods, known, ruleset
+from tests.support.switches import neighbour
 
 pytestmark = [pytest.mark.nftables, pytest.mark.kernel, needs(EGRESS_HOOK)]
 
@@ -224,6 +226,20 @@ def test_a_link_is_checked_from_the_moment_at_which_it_arrives(rig):
     rig.bench.step("before_attach", link)
     rig.bench.call("stop", None)
     rig.link = move_in(link)
+    assert rig.arrivals(FORGED) == {"IPv4"}
+
+
+def test_a_standbys_probes_and_announcements_pass_the_check_which_holds_after_the_takeover(rig):
+    add_macvlan(1)
+    rig.attach()
+    addresses, target = (f"{OWN4}/24", f"{OWN6}/64"), rig.pod.netns
+    kit.mute_link(target, "net1")
+    with neighbour("eth1-wire") as requests:
+        assert kit.probe_muted(target, "net1", addresses, identity="checked") == {}
+        until(lambda: {each.address for each in requests if each.is_probe} >= {OWN4, OWN6}, "the probes arrive")
+        kit.unmute_link(target, "net1")
+        kit.announce_link(target, "net1", addresses, identity="checked", router=False)
+        until(lambda: any(each.address == OWN4 and not each.is_probe for each in requests), "the link announces")
     assert rig.arrivals(FORGED) == {"IPv4"}
 
 

@@ -13,7 +13,8 @@ tables keep those packets from the kernel.
 An agent of 0.1.9 unmutes a link by deleting only ``inet`` and ``arp``. So ``netdev`` opens for good as soon as the
 kernel's own ARP or neighbour discovery reaches it, which cannot happen while the other two exist.
 
-No rule stops an AF_XDP socket, or hides arriving frames from a capture. Muting is no barrier against a hostile pod.
+No rule hides arriving frames from a capture. With an ingress rate limit, whose frames skip the link's hooks, other
+packet sockets hear them too. None can answer. An AF_XDP socket can, so muting is no barrier against a hostile pod.
 """
 
 import contextlib
