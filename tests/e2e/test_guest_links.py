@@ -122,5 +122,6 @@ def test_its_traffic_is_counted_and_not_the_placeholders():
         ip(f"link add wire up type veth peer name {LINK}")
         taken = take_link(Namespace(pod.netns.path), LINK)
         sender.sendto(bytes(1000), (taken.port, 0))
-        counters = traffic.read([traffic.PodLink(namespace="a", pod="web", claim="c", interface=LINK, netns=pod.netns)])
+        link = traffic.PodLink(namespace="a", pod="web", claim="c", interface=LINK, netns=pod.netns)
+        counters = traffic.samples([link])
     assert counters["transmit_bytes"]["a", "web", "c", LINK, ""] >= 1000

@@ -404,6 +404,18 @@ class Ledger:
             self._write_meta(key, value)
         self._meta[key] = value
 
+    def meta_under(self, prefix: str) -> dict[str, str]:
+        """Return the metadata values whose keys have a prefix, by the rest of the key."""
+        self._check_open()
+        return {key.removeprefix(prefix): value for key, value in self._meta.items() if key.startswith(prefix)}
+
+    def delete_meta(self, key: str) -> None:
+        """Delete one metadata value; absent is success. A power loss can bring it back."""
+        self._check_open()
+        with self._database.transaction("delete_meta", durable=False):
+            self._database.execute("DELETE FROM meta WHERE key=?", (key,))
+        self._meta.pop(key, None)
+
     def _write_meta(self, key: str, value: str) -> None:
         self._database.execute(
             "INSERT INTO meta (key, value) VALUES (?, ?) ON CONFLICT (key) DO UPDATE SET value=excluded.value",

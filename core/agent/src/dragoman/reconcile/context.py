@@ -23,6 +23,7 @@ from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import Topology, conflict, needs_topology
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced
 from dragoman.plugins.hooks import Hooks, LazyRecords, PluginMissing
+from dragoman.reconcile.address_log import AddressLog
 from dragoman.reconcile.agent_parts import AgentParts
 from dragoman.reconcile.ports import CdiFiles, ClaimSource, EventSink, Links, NodeClaims, PodResources
 from dragoman.reconcile.reallocated import ReallocatedClaims
@@ -65,8 +66,11 @@ class EngineContext:
     tag_filters: dict[AttachmentKey, TagFilter] = field(default_factory=dict)
     """The rules of ``tag_filters``, for the links of untagged Networks."""
     reallocated: ReallocatedClaims = field(init=False)
+    address_log: AddressLog = field(init=False)
 
     def __post_init__(self) -> None:
+        log = AddressLog(self.ledger, lambda row: self.users(row) if self.sandboxes.complete else None)
+        object.__setattr__(self, "address_log", log)
         object.__setattr__(self, "reallocated", ReallocatedClaims(self.ledger))
 
     def kind(self, manager: str) -> Kind | None:

@@ -26,7 +26,7 @@ from dragoman.model.claims.status import ClaimStatus
 from dragoman.plugins.hooks import PluginMissing
 from dragoman.reconcile import link_steps
 from dragoman.reconcile.context import EngineContext
-from dragoman_hookspecs import ContainerEdits, DeviceDescription, Link, Metadata, MetadataDevice, Record
+from dragoman_hookspecs import ContainerEdits, DeviceDescription, Link, Metadata, MetadataDevice, NetworkData, Record
 
 _NO_EDITS = ContainerEdits()
 
@@ -64,6 +64,11 @@ class Files:
     """The edits that each guard has to carry, if the claim's devices have no other spec."""
     of_managers: Mapping[AllocationKey, ManagerMetadata] = field(default_factory=dict)
     """What ``device_metadata`` has returned. The claim's status shows the same."""
+
+    @property
+    def network_data(self) -> dict[AllocationKey, NetworkData | None]:
+        """The addresses and MAC that the manager of each device reports itself."""
+        return {key: answer.metadata.network_data for key, answer in self.of_managers.items()}
 
 
 async def collect(context: EngineContext, rows: Sequence[AllocationRow]) -> Content:

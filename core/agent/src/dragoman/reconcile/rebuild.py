@@ -125,6 +125,7 @@ class LedgerRebuild:
         ]
 
         ledger.restore(rows, attachments)
+        context.address_log.restored(rows)
         context.agent.listener.rows_changed()
         self._progress.notify()
         for row in rows:

@@ -89,6 +89,8 @@ class NodeRecovery:
         self._workers.draining = False
         self._workers.publish_lost()
         self._distrust_earlier_boot()
+        for uid in context.address_log.former_claims():
+            context.address_log.update(uid)
 
         providers = self._spawn(self._recover_addresses())
         managers = {info.type: self._spawn(self._recover_devices(info.type)) for info in context.hooks.managers()}

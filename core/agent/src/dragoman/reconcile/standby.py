@@ -67,6 +67,7 @@ class StandbyLinks:
             self._failing.add(row.key)
         else:
             self._unmuted[row.key] = attachment
+            self._context.address_log.took_over(row)
 
 
 def _shares_addresses(row: AllocationRow) -> bool:

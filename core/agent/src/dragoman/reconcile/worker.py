@@ -121,6 +121,8 @@ class Worker:
         """Run one pass, and fill in ``outcome``. A step that fails is not tried again in this pass."""
         context = self._context
         while True:
+            files = self.observer.files
+            context.address_log.update(self._uid, files.network_data if files else None)
             state = self.observer.observe(request.goal, request.claim)
             step = next_step(state, outcome.failed)
             if step is None:

@@ -1,5 +1,6 @@
 """Answers the commands that ask the running agent, such as ``dragoman status``, on its control socket."""
 
+import asyncio
 import os
 from collections.abc import Callable, Mapping
 from contextlib import AbstractAsyncContextManager
@@ -14,9 +15,18 @@ from dragoman.nri.state import NriState
 from dragoman.plugins.blocked import blocked_builtins
 from dragoman.settings.redaction import redact_settings
 from dragoman.status.inspector import Inspector
+from dragoman.status.monitoring import traffic
 from dragoman.status.monitoring.scrapes import Monitoring
 from dragoman.status.verify import Verification
-from dragoman.status.views import AgentStatus, NodeOverview, ReleaseResult, SettingsState, TakenDevice, VerifyResult
+from dragoman.status.views import (
+    AgentStatus,
+    LinkCounters,
+    NodeOverview,
+    ReleaseResult,
+    SettingsState,
+    TakenDevice,
+    VerifyResult,
+)
 from dragoman_hookspecs import JsonObject, json_key
 
 
@@ -44,6 +54,7 @@ class Commands:
             "plugins": _query(lambda: [*inspector.plugins(), *blocked]),
             "devices": _query(lambda: inspector.devices(inspector.decisions())),
             "allocations": _query(inspector.allocations),
+            "counters": self._counters,
             "settings": self._settings,
             "metrics": lambda _: self.monitoring.text(),
             "verify": self._verify,
@@ -86,6 +97,11 @@ class Commands:
             notes=(*self.notes, *state.notes),
             problems=tuple(state.problems),
         )
+
+    async def _counters(self, _: Call) -> list[LinkCounters]:
+        """Answer ``dragoman allocations --counters``."""
+        links = list(traffic.pod_links(self.inspector.ledger))
+        return await asyncio.to_thread(traffic.read, links)
 
     async def _settings(self, call: Call) -> JsonObject:
         """Answer ``dragoman config show``, with what ConfigFragments add."""

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dragoman.devices.publication import Decision, Intended
 from dragoman.devices.scanner import Degraded
 from dragoman.ledger.ledger import Ledger
+from dragoman.model.allocations.descriptions import network_name
 from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.causes import facts_of
@@ -20,7 +21,6 @@ from dragoman.status.views import AllocationView, DeviceView
 from dragoman_hookspecs import Device, Health, HealthReport
 from dragoman_kit import entries, titles
 from dragoman_kit._problems import NO_FACTS, OptionalFacts
-from dragoman_kit.json_access import text_at
 from dragoman_kit.redaction import redact
 from dragoman_kit.reports import Facts
 
@@ -70,11 +70,6 @@ def failures(ledger: Ledger, problems: Mapping[AllocationKey, str]) -> Iterator[
             attachment = next(iter(ledger.attachments_of(row.key)), None)
             if failure := _failure(row, attachment, problems.get(row.key, "")):
                 yield row.claim, failure
-
-
-def network_name(row: AllocationRow) -> str:
-    """Return the device's Network, or the name under which its class reports it, or ""."""
-    return row.network_name or text_at(row.parameters, "reportAs", "name")
 
 
 def pod_names(row: AllocationRow, attachment: AttachmentRow | None) -> tuple[str, ...]:

@@ -70,6 +70,24 @@ class AllocationView(Record, frozen=True, kw_only=True):
     addresses: tuple[str, ...] = ()
 
 
+class LinkCounters(Record, frozen=True, kw_only=True):
+    """A row of ``dragoman allocations --counters``: the kernel's counters of one link in a pod."""
+
+    namespace: str
+    pod: str
+    claim: str
+    interface: str
+    network: str
+    receive_bytes: int
+    receive_packets: int
+    receive_errors: int
+    receive_drops: int
+    transmit_bytes: int
+    transmit_packets: int
+    transmit_errors: int
+    transmit_drops: int
+
+
 class PoolUsage(Record, frozen=True, kw_only=True):
     """The published devices of a pool; "" is the pool of devices without one."""
 

@@ -7,13 +7,13 @@ from typing import Any
 import click
 
 from dragoman.cli import cluster_devices
-from dragoman.cli.agent_client import ask_for
+from dragoman.cli.agent_client import ask_for, on_a_node
 from dragoman.cli.formats import output_option, plain, show
 from dragoman.cli.lazy import LazyGroup
 from dragoman.cli.options import Options
 from dragoman.cli.scope import Listing, listing_options
 from dragoman.model.allocations.states import AllocationState
-from dragoman.status.views import AllocationView, VerifyResult
+from dragoman.status.views import AllocationView, LinkCounters, VerifyResult
 from dragoman_kit import titles
 from dragoman_kit.commands import options as kit_options
 from dragoman_kit.commands.terminal import printable
@@ -38,6 +38,18 @@ WIDE = (
 )
 """The columns of every output but the plain table. They add the UID that ``release`` takes, and the manager's state."""
 _VERIFY_COLUMNS = ("claim", "device", "share", "ledger", "kernel", "kubelet", "claimStatus", "differences")
+_COUNTER_COLUMNS = {
+    "namespace": "namespace",
+    "pod": "pod",
+    "interface": "interface",
+    "rxBytes": "receiveBytes",
+    "rxErrors": "receiveErrors",
+    "rxDrops": "receiveDrops",
+    "txBytes": "transmitBytes",
+    "txErrors": "transmitErrors",
+    "txDrops": "transmitDrops",
+}
+"""The columns of the plain table of ``--counters``, each with its key in JSON."""
 _NODE_ONLY = (
     "From the API server: a device has no state until its node has prepared it. Only the node knows devices that are "
     "still being prepared or freed, and why a prepare fails (see dragoman status --cluster)."
@@ -46,6 +58,7 @@ _NODE_ONLY = (
 
 @click.group("allocations", cls=LazyGroup, invoke_without_command=True)
 @click.option("--verify", is_flag=True, help="Compare ledger, kernel, kubelet and claim status; exit 3 if they differ.")
+@click.option("--counters", is_flag=True, help="Show the bytes, errors and drops of each link on this node.")
 @click.option(
     "-n", "--namespace", metavar="NAME", callback=kit_options.namespace, help="Only this namespace. [default: all]"
 )
@@ -54,22 +67,36 @@ _NODE_ONLY = (
 @output_option("wide")
 @click.pass_context
 def allocations(
-    ctx: click.Context, /, verify: bool, namespace: str | None, all_namespaces: bool, output: str, **where: Any
+    ctx: click.Context,
+    /,
+    *,
+    verify: bool,
+    counters: bool,
+    namespace: str | None,
+    all_namespaces: bool,
+    output: str,
+    **where: Any,
 ) -> None:
     """Show what is prepared and attached on this node or in the cluster. Use -o wide or -o json for all fields."""
     options: Options = ctx.obj
     listing = Listing.of(options, **where)
     namespace = None if all_namespaces else namespace
 
-    # Three cases: an action on the node (``--verify`` or a subcommand), the cluster's list, or this node's list.
+    # Four cases: an action on the node (``--verify`` or a subcommand), its counters, the cluster's list, or its own.
     if verify or ctx.invoked_subcommand:
         action = ctx.invoked_subcommand or "--verify"
+        if counters:
+            raise click.UsageError(f"--counters does not go with {action}")
         if namespace:
             raise click.UsageError(f"-n filters the list, and does not apply to {action}")
         if listing.names_the_cluster:
             raise click.UsageError(f"{action} works only on the node: run it in the agent's pod, without these options")
         if ctx.invoked_subcommand is None:
             ctx.exit(_compare(options, output))
+    elif counters:
+        if listing.names_the_cluster:
+            raise click.UsageError(f"only a node has the counters, so run this {on_a_node('allocations --counters')}")
+        _show_counters(options, namespace, output)
     elif listing.scope.is_cluster():
         listed = listing.read(namespace)
         rows = cluster_devices.allocations(listed.claims, listed.devices, listed.driver)
@@ -99,6 +126,13 @@ def _brief(row: dict[str, Any]) -> dict[str, Any]:
     """Return the cells that the plain table shortens."""
     state = row["attachment"] if row["state"] == AllocationState.PREPARED else None
     return {"device": "" if titles.is_generated(row["device"]) else row["device"], "state": state or row["state"]}
+
+
+def _show_counters(options: Options, namespace: str | None, output: str) -> None:
+    links = [link for link in ask_for(list[LinkCounters], options, "counters") if namespace in {None, link.namespace}]
+    links.sort(key=lambda link: (link.namespace, link.pod, link.interface))
+    columns = _COUNTER_COLUMNS if output == "table" else {key: key for key in LinkCounters.__struct_encode_fields__}
+    show(list(columns), [[row[key] for key in columns.values()] for row in plain(links)], output)
 
 
 def _compare(options: Options, output: str) -> int:

@@ -27,6 +27,7 @@ from dragoman_hookspecs import (
     NetworkData,
     Problem,
 )
+from dragoman_kit.json_access import text_at
 
 _MAX_WARNINGS, _MAX_TEXT = 4, 400
 """How many warnings a status entry lists, and the most characters of each message and advice."""
@@ -95,6 +96,11 @@ def merged_edits(*parts: ContainerEdits) -> ContainerEdits:
         device_nodes=tuple(node for part in parts for node in part.device_nodes),
         mounts=tuple(mount for part in parts for mount in part.mounts),
     )
+
+
+def network_name(row: AllocationRow) -> str:
+    """Return the device's Network, or the name under which its class reports it, or ""."""
+    return row.network_name or text_at(row.parameters, "reportAs", "name")
 
 
 def is_available(row: AllocationRow, attachment: AttachmentRow | None) -> bool:

@@ -149,7 +149,7 @@ class AgentMetrics:
             },
             "dragoman_pods_waiting": {(): state.pods_waiting},
             "dragoman_api_requests_total": {(): state.api_requests},
-            **{f"dragoman_pod_{counter}_total": samples for counter, samples in traffic.read(state.links).items()},
+            **{f"dragoman_pod_{counter}_total": samples for counter, samples in traffic.samples(state.links).items()},
         }
 
 

@@ -7,7 +7,8 @@ from pathlib import Path
 from typing import Final
 
 from dragoman.ledger.ledger import Ledger
-from dragoman.status.rows import network_name
+from dragoman.model.allocations.descriptions import network_name
+from dragoman.status.views import LinkCounters
 from dragoman_hookspecs import Netns
 from dragoman_kit import netns
 from dragoman_kit.pod._attached import guest_port
@@ -53,19 +54,29 @@ def pod_links(ledger: Ledger) -> Iterator[PodLink]:
             )
 
 
-def read(links: Iterable[PodLink]) -> dict[str, dict[tuple[str, ...], int]]:
-    """Return each counter by the values of ``LABELS``. Links that are gone or were renamed are left out."""
-    samples: dict[str, dict[tuple[str, ...], int]] = {}
+def read(links: Iterable[PodLink]) -> list[LinkCounters]:
+    """Return the counters of each link. Links that are gone or were renamed are left out. Blocks."""
+    found = []
     table = functools.cache(_table)  # a pod's links share one reading
     for link in links:
         rows = table(link.netns)
         # In the pod of a virtual machine, the link has been renamed and put on a bridge to the guest.
         name = guest_port(rows, link.interface) or link.interface
         if row := rows.get(name):
-            labels = (link.namespace, link.pod, link.claim, link.interface, link.network)
-            for counter, column in COUNTERS.items():
-                samples.setdefault(counter, {})[labels] = int(row[column])
-    return samples
+            fields = {label: getattr(link, label) for label in LABELS}
+            fields |= {counter: int(row[column]) for counter, column in COUNTERS.items()}
+            found.append(LinkCounters(**fields))
+    return found
+
+
+def samples(links: Iterable[PodLink]) -> dict[str, dict[tuple[str, ...], int]]:
+    """Return each counter by the values of ``LABELS``, for the metrics."""
+    by_counter: dict[str, dict[tuple[str, ...], int]] = {}
+    for link in read(links):
+        labels = tuple(getattr(link, label) for label in LABELS)
+        for counter in COUNTERS:
+            by_counter.setdefault(counter, {})[labels] = getattr(link, counter)
+    return by_counter
 
 
 def _table(namespace: Netns) -> dict[str, list[str]]:
