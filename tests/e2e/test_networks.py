@@ -259,7 +259,9 @@ def test_a_pod_gets_its_addresses_in_variables_and_in_one_event_that_no_restart_
     node.run("agent", "start")
     node.apply(pod("later", "lan"))
     node.until(lambda: "later" in str(attached_events(node)))
-    message = f"data-a (network data) has {v4}/24 and {v6}/64; lan has {lan}/24"
+    data_mac, lan_mac = (ip(node, "shown", "link", "show", name)[0]["address"] for name in ("data-a", "lan"))
+    message = f"data-a (network data) has {v4}/24 (ordinary) and {v6}/64 (ordinary) with MAC {data_mac}; "
+    message += f"lan has {lan}/24 (ordinary) with MAC {lan_mac}"
     assert [event for event in attached_events(node) if event[0] in ("shown", "other")] == [("shown", message, 1)]
 
 

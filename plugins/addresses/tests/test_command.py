@@ -8,6 +8,7 @@ from click.testing import CliRunner
 
 from dragoman_addresses._command import command
 from dragoman_hookspecs import ApiRefused, DragomanError
+from dragoman_kit import generated
 from tests.objects.addresses import address_pool, claim, with_service_addresses
 
 NODE = {"kind": "Node", "metadata": {"name": "a"}, "status": {"addresses": [{"address": "10.0.0.1"}, {"address": "a"}]}}
@@ -74,6 +75,78 @@ def test_the_addresses_of_services_are_listed_on_request_and_are_no_duplicates()
 
     assert rows() == {("192.0.2.10", "pool", "InUse")}
     assert rows("192.0.2.0-192.0.2.11") - rows() == {(f"192.0.2.{host}", "service", "InUse") for host in (10, 11)}
+
+
+def listed(*objects, arguments=()):
+    return json.loads(run("-o", "json", *arguments, dump=json.dumps(objects)).stdout)
+
+
+def on_network(pod, address, *, role=None, **state):
+    """Return the claim of a pod on the Network ``lan``. ``state`` is what the provider has stored."""
+    body = claim(pod, address, pool="lan")
+    (entry,) = body["status"]["devices"]
+    entry["networkData"]["hardwareAddress"] = "02:00:00:00:00:0A"
+    entry["data"]["podNetwork"] = {"name": "lan"}
+    entry["data"]["addresses"]["state"] |= state
+    entry["data"]["addresses"]["role"] = role
+    return body
+
+
+@pytest.mark.parametrize(
+    ("state", "kind"),
+    [
+        ({}, "ordinary"),
+        ({"reservation": "r", "reservationSpec": {"owner": {"kind": "StatefulSet"}}}, "stable"),
+        ({"reservation": "r", "reservationSpec": {"owner": {"kind": "FixedAddress"}}}, "fixed"),
+        ({"reservation": "r", "fixedAddresses": ["192.0.2.50"]}, "fixed"),
+        ({"reservation": "r", "fixedAddresses": ["2001:db8::50"]}, "stable"),
+    ],
+)
+def test_json_has_the_mac_the_network_and_the_kind(state, kind):
+    (row,) = listed(on_network("web", "192.0.2.50/24", **state))
+
+    assert (row["mac"], row["podNetwork"], row["network"], row["kind"]) == ("02:00:00:00:00:0a", "lan", None, kind)
+
+
+def test_only_a_pools_address_has_a_kind():
+    assert [row["kind"] for row in listed(CLAIMS[0], KEPT[1])] == ["stable", None]
+
+
+def test_the_network_of_a_link_that_0_1_9_reports_is_that_of_its_own_request():
+    body = claim("web", "192.0.2.50/24", dhcp=True)
+    classes = {"other": "data", "net": "lan"}
+    requests = [{"name": name, "exactly": {"deviceClassName": each}} for name, each in classes.items()]
+    body["spec"] = {"devices": {"requests": requests}}
+    body["status"]["devices"][0]["data"]["advertised"]["attributes"]["entry"] = {"string": "network-lan-0a63b750f8"}
+
+    assert [row["podNetwork"] for row in listed(body, arguments=["--network", "lan"])] == ["lan"]
+
+
+@pytest.mark.parametrize("arguments", [(), ("192.0.2.50",)])
+@pytest.mark.parametrize(("role", "state"), [("active", "InUse"), ("unconfirmed", "Unconfirmed"), (None, "Fixed")])
+def test_standbys_are_neither_holders_nor_duplicates(role, state, arguments):
+    pool = address_pool("lan", "192.0.2.0/24")
+    pool["spec"]["fixed"] = [{"namespace": "default", "podLabels": {"app": "dns"}, "addresses": ["192.0.2.50"]}]
+    roles = {"b": "standby", "c": "standby"} | ({"a": role} if role else {})
+    claims = [on_network(pod, "192.0.2.50/24", role=each, reservation="r") for pod, each in roles.items()]
+
+    assert [row["state"] for row in listed(pool, *claims, arguments=arguments)] == [state, "Standby", "Standby"]
+
+
+@pytest.mark.parametrize(
+    ("address", "words"),
+    [
+        ("192.0.2.71", "it is in the subnet of network lan, but outside its ranges"),
+        ("192.0.2.201", "it is excluded from network lan"),
+        ("192.0.2.202", "it belongs to network lan"),
+    ],
+)
+def test_a_free_address_is_explained_by_its_networks_ranges(address, words):
+    pool = address_pool("lan", "192.0.2.0/24")
+    pool["spec"]["ranges"][0] |= {"start": "192.0.2.200", "end": "192.0.2.250", "exclude": ["192.0.2.201"]}
+    pool["metadata"]["annotations"] = {generated.ORIGIN_ANNOTATION: "network lan"}
+
+    assert run(address, dump=json.dumps([pool])).stderr == f"Note: no claim has {address}; {words}\n"
 
 
 def test_a_gateway_is_named_as_such():

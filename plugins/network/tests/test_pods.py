@@ -6,6 +6,7 @@ import re
 import pytest
 
 from dragoman_hookspecs import (
+    AddressRole,
     AllocatedNetwork,
     Allocation,
     AssignedAddresses,
@@ -65,3 +66,18 @@ def test_the_event_has_only_the_links_of_networks():
     records = [record(attached=Attached(interface="lan")), record(network=None, attached=Attached(interface="net1"))]
     (event,) = PodAddresses().observe_pod(ObservePod(namespace="shop", name="web", records=records)).events
     assert (event.message, event.warning) == ("lan has no address", False)
+
+
+@pytest.mark.parametrize(("role", "verb"), [(None, "has"), (AddressRole.STANDBY, "stands by for")])
+def test_the_event_has_the_mac_and_the_kind_of_each_address_of_a_pool(role, verb):
+    pooled = ("192.0.2.50/24", "2001:db8::7/64")
+    state = {"pool": "lan", "reservation": "hub", "fixedAddresses": ["192.0.2.50"]}
+    link = record(
+        addresses=AssignedAddresses(addresses=pooled, state=state, role=role),
+        attached=Attached(interface="lan", mac="02:00:00:00:00:50", ips=(*pooled, "10.0.0.1/8")),
+    )
+
+    (event,) = PodAddresses().observe_pod(ObservePod(namespace="shop", name="web", records=[link])).events
+
+    addresses = "192.0.2.50/24 (fixed) and 2001:db8::7/64 (stable) and 10.0.0.1/8"
+    assert event.message == f"lan {verb} {addresses} with MAC 02:00:00:00:00:50"

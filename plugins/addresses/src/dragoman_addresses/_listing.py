@@ -1,8 +1,8 @@
 """Builds the output of ``dragoman addresses``: a row for each holder of each address, from a cluster or from files.
 
 A *usage* is one address of one device. An address is *held* if a claim's status reports it, and *kept* if only an
-AddressReservation has it, for a pod that may be recreated. A pool's *fixed* addresses are listed without a pod too.
-``ipset`` represents addresses as integers that also encode
+AddressReservation has it, for a pod that may be recreated. A pool's *fixed* addresses are listed without a pod too,
+also if only standbys have them. ``ipset`` represents addresses as integers that also encode
 the name of their pool's network, and ``on_network(address, "")`` is the bare IP address.
 """
 
@@ -18,15 +18,14 @@ from dragoman_addresses.controller._watches import node_addresses
 from dragoman_addresses.controller.claims import Usage, usages
 from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, FIXED, Reservation
 from dragoman_addresses.spec import Pool, StoredPool, read_pools
-from dragoman_hookspecs import Connect, JsonObject
+from dragoman_hookspecs import AddressRole, Connect, JsonObject, json_key
 from dragoman_kit.annotations import PoolAnnotations
-from dragoman_kit.claims import reported_devices
 from dragoman_kit.commands import kinds, manifests
 from dragoman_kit.commands.reader import CompactReader
 from dragoman_kit.commands.terminal import printable, table
 from dragoman_kit.documents import to_yaml
-from dragoman_kit.json_access import objects_at, text_at
 from dragoman_kit.pools import ipset
+from dragoman_kit.pools import kinds as address_kinds
 from dragoman_kit.pools.ipset import IpSet
 from dragoman_kit.pools.spec import network_named
 
@@ -56,7 +55,14 @@ def _fixed(pool: Pool) -> Iterator[Usage]:
         for ordinal, slot in enumerate(item.slots):
             pod = f"{spec.stateful_set}-{ordinal}" if spec.stateful_set else labels
             for address in slot.addresses:
-                yield Usage(address=address, source="pool", pool=pool.name, namespace=spec.namespace, node="", pod=pod)
+                yield Usage(
+                    address=address,
+                    source="pool",
+                    pool=pool.name,
+                    namespace=spec.namespace,
+                    pod=pod,
+                    link_mac=slot.mac or "",
+                )
 
 
 def _of_services(pool: Pool, wanted: range) -> Iterator[Usage]:
@@ -74,7 +80,7 @@ _READERS: dict[str, Callable[[JsonObject], object]] = {
 }
 """The function that parses each kind. ``_checked`` calls it only to find out whether an object is malformed."""
 _KINDS = tuple(_READERS)
-_WIDE_ONLY = ("claim", "link")
+_WIDE_ONLY = ("claim", "link", "mac", "podNetwork", "kind")
 _MOST_OF_SERVICES = 65536
 """Limits the rows for a record that was edited to name a whole IPv6 subnet."""
 
@@ -107,7 +113,7 @@ class Query:
 
 
 class Row(NamedTuple):
-    """One holder of one address. The names are the keys in JSON."""
+    """One holder of one address. The keys in JSON are the names in camelCase."""
 
     address: str
     network: str | None
@@ -120,6 +126,10 @@ class Row(NamedTuple):
     state: str
     claim: str | None
     link: str | None
+    mac: str | None
+    pod_network: str | None
+    """The name of the Network. ``network`` is the pool's field of that name."""
+    kind: str | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -132,11 +142,12 @@ class Report:
 
     def text(self, output: str) -> str:
         """Return the rows as ``table``, ``wide``, ``json`` or ``yaml``."""
+        keys = list(map(json_key, Row._fields))
+        rows = [dict(zip(keys, row, strict=True)) for row in self.rows]
         if output in ("json", "yaml"):
-            rows = [row._asdict() for row in self.rows]
             return json.dumps(rows, indent=2) if output == "json" else to_yaml(rows).rstrip()
-        columns = [name for name in Row._fields if output == "wide" or name not in _WIDE_ONLY]
-        cells = ([getattr(row, column) for column in columns] for row in self.rows)
+        columns = [key for key in keys if output == "wide" or key not in _WIDE_ONLY]
+        cells = ([row[column] for column in columns] for row in rows)
         return "\n".join(table(columns, cells, omit_empty=True))
 
 
@@ -148,10 +159,7 @@ def report(query: Query, connect: Connect) -> Report:
         objects, incomplete = _read_cluster(query, connect)
     pools = {name: pool for name, pool in read_pools(objects["AddressPool"]).items() if isinstance(pool, Pool)}
     held = _held(objects["ResourceClaim"], pools)
-    of_network = _of_network(query.network, objects)
-    if of_network is not None:
-        query = replace(query, network=None)
-    in_use = {usage.address for usage in held if usage.pool}
+    in_use = {usage.address for usage in held if usage.pool and not usage.standby}
     fixed = [usage for pool in pools.values() for usage in _fixed(pool) if usage.address not in in_use]
     listed = in_use.union(usage.address for usage in fixed)
     kept = [usage for body in objects["AddressReservation"] for usage in _kept(body) if usage.address not in listed]
@@ -168,34 +176,21 @@ def report(query: Query, connect: Connect) -> Report:
             candidates += (Usage(address=address, source="node", node=name) for address in addresses)
         candidates += (usage for pool in pools.values() for usage in _of_services(pool, query.address))
 
-    if of_network is not None:
-        candidates = list(filter(of_network, candidates))
+    # A Network's pods may also have addresses from DHCP, from their claims, or from a pool that it shares with others.
+    of_pools = {body["metadata"]["name"]: PoolAnnotations(body).network for body in objects["AddressPool"]}
+
+    def network_of(usage: Usage) -> str:
+        return usage.pod_network or of_pools.get(usage.pool, "")
+
+    if query.network and query.network in {*of_pools.values(), *(usage.pod_network for usage in held)}:
+        candidates = [usage for usage in candidates if query.network in (usage.pod_network, of_pools.get(usage.pool))]
+        query = replace(query, network=None)
 
     rows = []
     for usage in sorted(filter(query.selects, candidates), key=_order):
-        rows.append(_row(usage, states.get(usage, "InUse" if usage.live else "Assigned")))
+        rows.append(_row(usage, states.get(usage) or _state_of_held(usage), network_of(usage)))
     why_empty = "" if rows else printable(_note(query, pools.values()))
     return Report(rows, "; ".join(filter(None, (why_empty, incomplete))))
-
-
-def _of_network(name: str | None, objects: Mapping[str, Sequence[JsonObject]]) -> Callable[[Usage], bool] | None:
-    """Return the test for the addresses of the Network with this name, or None if nothing shows such a Network.
-
-    Its pods may also have addresses from DHCP, from their claims, or from a pool that it shares with others.
-    """
-    if not name:
-        return None
-    has_pool = any(PoolAnnotations(body).network == name for body in objects["AddressPool"])
-    links = {
-        (claim["metadata"]["namespace"], claim["metadata"]["name"], device.interface)
-        for claim in objects["ResourceClaim"]
-        for driver in {text_at(entry, "driver") for entry in objects_at(claim, "status", "devices")}
-        for device in reported_devices(claim, driver)
-        if device.network_name == name
-    }
-    if not (has_pool or links):
-        return None
-    return lambda usage: (has_pool and usage.pool == name) or (usage.namespace, usage.claim, usage.interface) in links
 
 
 def _held(claims: Iterable[JsonObject], pools: Mapping[str, Pool]) -> list[Usage]:
@@ -209,7 +204,7 @@ def _order(usage: Usage) -> tuple[object, ...]:
     return ipset.family(usage.address), ipset.on_network(usage.address, ""), usage.address, usage.namespace, usage.pod
 
 
-def _row(usage: Usage, state: str) -> Row:
+def _row(usage: Usage, state: str, pod_network: str) -> Row:
     return Row(
         address=str(ipset.ip(usage.address)),
         network=ipset.network_name(usage.address) or None,
@@ -222,7 +217,28 @@ def _row(usage: Usage, state: str) -> Row:
         state=state,
         claim=usage.claim or None,
         link=str(usage.link) if usage.link else None,
+        mac=usage.link_mac or None,
+        pod_network=pod_network or None,
+        kind=_kind(usage, state) or None,
     )
+
+
+def _state_of_held(usage: Usage) -> str:
+    if usage.standby:
+        return "Standby"
+    if usage.role is AddressRole.UNCONFIRMED:
+        return "Unconfirmed"
+    return "InUse" if usage.live else "Assigned"
+
+
+def _kind(usage: Usage, state: str) -> str:
+    """Return whether an address is fixed, stable or ordinary, or "" if it is from no pool."""
+    if usage.source != "pool":
+        return ""
+    if usage.claim and state != "Kept":
+        # The state is empty if the agent has cut it from an entry that was too large.
+        return address_kinds.address_kind(usage.state, str(ipset.ip(usage.address))) if usage.state else ""
+    return address_kinds.FIXED if state == "Fixed" else address_kinds.STABLE
 
 
 def _note(query: Query, pools: Iterable[Pool]) -> str:
@@ -241,19 +257,24 @@ def _note(query: Query, pools: Iterable[Pool]) -> str:
     address = query.address.start
     where = f" in namespace {query.namespace}" if query.namespace else ""
     what = f"no claim{where} has {ipset.label(address)}"
-    roles = {name: _role(pool, ipset.on_network(address, pool.network)) for name, pool in sorted(by_name.items())}
-    return "; ".join([what, *(f"it {role} AddressPool {name}" for name, role in roles.items() if role)])
+    roles = (_role(pool, ipset.on_network(address, pool.network)) for _, pool in sorted(by_name.items()))
+    return "; ".join([what, *(f"it {role}" for role in roles if role)])
 
 
 def _role(pool: Pool, address: int) -> str:
-    """Return what an address is to a pool, as the verb for a message, or "" if it is outside the pool."""
+    """Return what an address is to a pool, as the end of a sentence, or "" if it is in none of its subnets."""
+    owner = pool.origin or pool.title
     if pool.assigns(address):
-        return "belongs to"
+        return f"belongs to {owner}"
     if address in pool.fixed_addresses:
-        return "is a fixed address of"
+        return f"is a fixed address of {owner}"
     if address in pool.gateways:
-        return "is a gateway of"
-    return "is excluded from" if any(address in subnet.network for subnet in pool.subnets) else ""
+        return f"is a gateway of {owner}"
+
+    subnets = [subnet for subnet in pool.subnets if address in subnet.network]
+    if any(address in subnet.bounds for subnet in subnets):
+        return f"is excluded from {owner}"
+    return f"is in the subnet of {owner}, but outside its ranges" if subnets else ""
 
 
 def _read_cluster(query: Query, connect: Connect) -> tuple[dict[str, Sequence[JsonObject]], str]:

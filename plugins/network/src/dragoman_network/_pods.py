@@ -10,6 +10,7 @@ from string import ascii_lowercase, digits
 from typing import Final
 
 from dragoman_hookspecs import ContainerVariables, Observation, ObservePod, PodEvent, Record, Variables, hookimpl
+from dragoman_kit.pools import kinds
 
 _IN_VARIABLE: Final = {character: character.upper() for character in ascii_lowercase + digits} | {"-": "_"}
 """How a variable spells the characters that a Network's name can have."""
@@ -51,7 +52,17 @@ def _variable_part(interface: str) -> str:
 def _described(record: Record) -> str:
     interface, network = _interface(record), record.allocation.device_class
     link = interface if network in (interface, "") else f"{interface} (network {network})"
-    return f"{link} has {' and '.join(_addresses(record)) or 'no address'}"
+    addresses = " and ".join(_with_kind(record, address) for address in _addresses(record)) or "no address"
+    mac = record.attached.mac if record.attached else record.allocation.parameters.mac
+
+    verb = "stands by for" if record.addresses and record.addresses.is_muted else "has"
+    return f"{link} {verb} {addresses}" + (f" with MAC {mac}" if mac else "")
+
+
+def _with_kind(record: Record, address: str) -> str:
+    assigned = record.addresses
+    kind = kinds.assigned_kind(assigned.addresses, assigned.state, address) if assigned else ""
+    return f"{address} ({kind})" if kind else address
 
 
 def _interface(record: Record) -> str:

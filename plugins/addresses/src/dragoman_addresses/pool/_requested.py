@@ -47,7 +47,7 @@ def _why_not_beside_ranges(request: AssignAddresses, pool: Pool, address: int) -
         return f"is excluded from {pool.title}"
     if not _class_names_addresses(request):
         rule = "allowed.requestedAddresses does not cover it with within or values"
-        return f"is excluded from {pool.title} by its start and end, and {rule}"
+        return f"is in the subnet, but outside {pool.title}, and {rule}"
     return "is a gateway" if address in _known.routers(request, pool) else ""
 
 

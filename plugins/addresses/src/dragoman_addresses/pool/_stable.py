@@ -58,7 +58,7 @@ from dragoman_hookspecs import (
 )
 from dragoman_kit.controllers import Informer, WorkQueue
 from dragoman_kit.nodes import NodeState, shutdown_advice
-from dragoman_kit.pools import ipset
+from dragoman_kit.pools import ipset, kinds
 
 _NOT_SET_UP = (HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN, HTTPStatus.UNPROCESSABLE_ENTITY)
 """The API server's answers if the CRD is missing, RBAC denies the request, or the CRD's schema refuses the object."""
@@ -201,6 +201,8 @@ class StableAddresses:
             mac = identity.fixed.mac
         # The ledger keeps the reservation's spec, from which ``_hold_again`` can recreate a lost reservation.
         state = assigned.state | {STATE_KEY: blank.name, SPEC_KEY: blank.body["spec"] | {"mac": reservation.mac}}
+        if identity.fixed:
+            state[kinds.FIXED_KEY] = [str(ipset.ip(address)) for address in identity.fixed.addresses]
         forwarding = bool(identity.fixed and identity.fixed.forwarding)
         answer = replace(assigned, mac=mac, shared=shared, state=state, forwarding=forwarding)
         self._assigned[holder.lease] = answer
