@@ -40,6 +40,14 @@ def test_a_key_that_the_device_does_not_take_is_not_shown(explain):
     ]
 
 
+def test_an_address_of_a_pool_has_its_kind(explain):
+    state = {"pool": "lan", "reservation": "hub", "fixedAddresses": ["192.0.2.7"]}
+    objects = world(link("192.0.2.7/24", data={"addresses": {"addresses": ["192.0.2.7/24"], "state": state}}))
+
+    assert "    addresses: 192.0.2.7/24 (fixed)" in explain(objects)
+    assert '"192.0.2.7/24": "fixed"' in "".join(explain(objects, "-o", "json"))
+
+
 def test_each_link_has_its_network_addresses_health_routes_and_facts(explain):
     objects = world(link("192.0.2.7/24", vlan="100", routes=[VIA | {"destination": "10.9.0.0/16"}]))
     assert explain(objects, explainers=[lambda _: [Fact(interface="net1", text="policies: none")]]) == [

@@ -52,17 +52,12 @@ def _variable_part(interface: str) -> str:
 def _described(record: Record) -> str:
     interface, network = _interface(record), record.allocation.device_class
     link = interface if network in (interface, "") else f"{interface} (network {network})"
-    addresses = " and ".join(_with_kind(record, address) for address in _addresses(record)) or "no address"
+    of_pool = kinds.by_address(record.addresses.addresses, record.addresses.state) if record.addresses else {}
+    addresses = " and ".join(kinds.described(address, of_pool) for address in _addresses(record)) or "no address"
     mac = record.attached.mac if record.attached else record.allocation.parameters.mac
 
     verb = "stands by for" if record.addresses and record.addresses.is_muted else "has"
     return f"{link} {verb} {addresses}" + (f" with MAC {mac}" if mac else "")
-
-
-def _with_kind(record: Record, address: str) -> str:
-    assigned = record.addresses
-    kind = kinds.assigned_kind(assigned.addresses, assigned.state, address) if assigned else ""
-    return f"{address} ({kind})" if kind else address
 
 
 def _interface(record: Record) -> str:

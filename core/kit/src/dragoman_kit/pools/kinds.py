@@ -1,5 +1,6 @@
 """Finds out whether an address of a pool is fixed, stable or ordinary, from the state that is stored with it."""
 
+from collections.abc import Iterable, Mapping
 from typing import Final
 
 from dragoman_hookspecs import JsonObject
@@ -29,6 +30,11 @@ def address_kind(state: JsonObject, address: str) -> str:
     return FIXED if text_at(state, "reservationSpec", "owner", "kind") == "FixedAddress" else STABLE
 
 
-def assigned_kind(assigned: tuple[str, ...], state: JsonObject, address: str) -> str:
-    """Return the kind of one of a link's addresses, or "" unless a pool has ``assigned`` it."""
-    return address_kind(state, address) if "pool" in state and address in assigned else ""
+def by_address(assigned: Iterable[str], state: JsonObject) -> dict[str, str]:
+    """Return the kind of each address in an address provider's answer, or nothing unless that is a pool's."""
+    return {address: address_kind(state, address) for address in assigned} if "pool" in state else {}
+
+
+def described(address: str, kinds: Mapping[str, str]) -> str:
+    """Return an address as messages show it, such as ``192.0.2.50/24 (fixed)``. ``kinds`` is from ``by_address``."""
+    return f"{address} ({kinds[address]})" if address in kinds else address

@@ -3,8 +3,8 @@
 ``_running`` fills them in, and ``_output`` renders them.
 """
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
 from dragoman_hookspecs import Route
@@ -40,6 +40,8 @@ class Link:
     bond: str = ""
     """The link of which this one is a member."""
     addresses: Sequence[str] = ()
+    address_kinds: Mapping[str, str] = field(default_factory=dict)
+    """Whether each of its addresses from a pool is fixed, stable or ordinary."""
     mac: str = ""
     mtu: int = 0
     """0 if it is not reported."""

@@ -9,6 +9,7 @@ from dragoman_explain._model.pod_network import CLUSTER_LINK, DefaultRoute, Link
 from dragoman_explain._running.routing import takes_first_address
 from dragoman_hookspecs import Fact, JsonObject, Route
 from dragoman_kit import titles
+from dragoman_kit.pools import kinds
 
 
 def lines(running: Running | None, facts: Sequence[Fact]) -> Iterator[str]:
@@ -40,7 +41,8 @@ def _details(link: Link) -> Iterator[str]:
         yield f"member of {link.bond}"
     elif link.interface:
         known = [f"{name} {value}" for name, value in (("MAC", link.mac), ("MTU", link.mtu)) if value]
-        yield "; ".join([f"addresses: {', '.join(link.addresses) or 'none'}", *known])
+        addresses = [kinds.described(address, link.address_kinds) for address in link.addresses]
+        yield "; ".join([f"addresses: {', '.join(addresses) or 'none'}", *known])
     yield f"health: {link.health or 'not reported'}" + (f", {link.health_message}" if link.health_message else "")
     for outage in link.outages:
         yield f"down {outage.period}" + (f": {outage.cause}" if outage.cause else "")
@@ -103,6 +105,7 @@ def _link_json(link: Link) -> JsonObject:
     return _filled(
         {key: getattr(link, key) for key in plain}
         | {"deviceClass": link.device_class, "addresses": list(link.addresses), "mtu": link.mtu, "routes": routes}
+        | {"addressKinds": dict(link.address_kinds)}
         | {"health": link.health, "healthMessage": link.health_message, "outages": outages}
     )
 

@@ -22,6 +22,7 @@ from dragoman_explain._waiting.start_failures import is_failure
 from dragoman_hookspecs import JsonObject, values
 from dragoman_kit.claims import ReportedDevice, joined_requests, reported_devices
 from dragoman_kit.json_access import object_at, text_at
+from dragoman_kit.pools import kinds
 
 HEALTHY, UNHEALTHY, UNKNOWN = "healthy", "unhealthy", "unknown"
 
@@ -113,6 +114,7 @@ def _with_own_data(link: Link, device: ReportedDevice, of_claim: Sequence[Report
     return replace(
         link,
         network=device.report_as or device.network_name,
+        address_kinds=kinds.by_address(data.addresses.addresses, data.addresses.state) if data.addresses else {},
         manager=data.manager,
         parent=data.parent or data.host_link or "",
         vlan=data.vlan(parameters),
