@@ -61,6 +61,7 @@ EVENT_ADVICE = {
     "DeviceDrifted": "stop the program that makes the change",
     "DeviceLost": "migrate or restart the machine",
     "EndpointSliceRefused": "check the namespace's quota",
+    "FixedAddressKept": "otherwise an item of its own",
     "Invalid": "correct the ClusterConfig",
     "LinkNotMuted": "check that the node's kernel has",
     "NeedsMultus": "keep Multus and the chart value",

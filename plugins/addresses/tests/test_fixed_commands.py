@@ -215,6 +215,15 @@ def test_explain_says_whether_a_running_pod_has_its_fixed_address_or_anothers():
     assert "cannot start while this pod has it" in explained(with_fixed, labels={})
 
 
+def test_explain_says_why_an_ownerless_pod_with_a_workloads_labels_uses_the_ranges():
+    use = {"podUID": "any", "workload": {"kind": "Deployment", "name": "hub"}, "labels": HUB["podLabels"]}
+    spec = {"pool": "lan", "namespace": "default", "owner": {"kind": "FixedAddress", "name": "192.0.2.50"}}
+    metadata = {"name": "any", "annotations": {"dragoman.dev/last-use": json.dumps(use)}}
+    reservation = {"kind": "AddressReservation", "metadata": metadata, "spec": spec}
+
+    assert "192.0.2.50 is kept for Deployment hub" in explained(claim("hub", "192.0.2.200/24", pool="lan"), reservation)
+
+
 def test_explain_names_the_pod_or_the_dead_node_that_has_the_address():
     waiting, old = claim("hub", "", pool="lan"), claim("old", "192.0.2.50/24", pool="lan", node="b")
     waiting["status"]["devices"] = []

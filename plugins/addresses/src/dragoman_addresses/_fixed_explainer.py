@@ -4,7 +4,9 @@ from collections.abc import Iterator, Sequence
 
 from dragoman_addresses._down_nodes import down_nodes
 from dragoman_addresses.controller.claims import Usage, named_pools, usages
+from dragoman_addresses.pool import _jobs
 from dragoman_addresses.pool._fixed import slots_of
+from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, Reservation
 from dragoman_addresses.spec import Pool, StoredPool
 from dragoman_hookspecs import Cause, ExplainSubject, Fact, ObjectReader
 from dragoman_kit.commands.kinds import ADDRESS_POOLS, RESOURCE_CLAIMS
@@ -25,7 +27,10 @@ def explain(request: ExplainSubject) -> Iterator[Cause | Fact]:
     pools = _pools_with_fixed(request.nearby)
     for pool in (pools[name] for name in sorted(names & pools.keys())):
         slots = slots_of(pool, request.subject)
-        if assigned := [usage for usage in own if usage.pool == pool.name]:
+        assigned = [usage for usage in own if usage.pool == pool.name]
+        if why := _why_ranges(request, pool, assigned):
+            yield Fact(text=f"it gets an ordinary address of {pool.origin or pool.title}, because {why}")
+        elif assigned:
             yield from _of_running(pool, slots, assigned)
         elif slots and request.stuck:
             yield from _of_waiting(request, pool, slots)
@@ -35,6 +40,17 @@ def explain(request: ExplainSubject) -> Iterator[Cause | Fact]:
 def _pools_with_fixed(objects: ObjectReader) -> dict[str, Pool]:
     bodies = (body for body in objects.list(ADDRESS_POOLS) or () if object_at(body, "spec").get("fixed"))
     return {stored.name: stored.pool for stored in map(StoredPool.of, bodies) if isinstance(stored.pool, Pool)}
+
+
+def _why_ranges(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]) -> str:
+    """Return why a Job's or an ownerless pod is not to have the address of the item that matches it, or ""."""
+    has_fixed = any(usage.address in pool.fixed_addresses for usage in assigned)
+    if has_fixed or not _jobs.may_use_ranges(pool, request.subject):
+        return ""
+    if (bodies := request.objects.list(ADDRESS_RESERVATIONS)) is not None:
+        return str(_jobs.kept_for(pool, request.subject, map(Reservation, bodies)) or "")
+    # A tenant may not list the reservations.
+    return "the fixed one is newer than this pod, or is kept for a workload that has had it last" if assigned else ""
 
 
 def _of_running(pool: Pool, slots: Sequence[Slot], assigned: Sequence[Usage]) -> Iterator[Cause | Fact]:

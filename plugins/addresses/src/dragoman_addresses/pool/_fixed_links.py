@@ -30,8 +30,9 @@ from dragoman_kit.claims import claim_names
 from dragoman_kit.controllers import warn
 from dragoman_kit.json_access import list_at, objects_at, text_at
 from dragoman_kit.pools import ipset
-from dragoman_kit.pools.fixed import Slot
+from dragoman_kit.pools.fixed import EXEMPT_LABEL, Slot
 
+_KEPT_REASON = "FixedAddressKept"
 _TURN_SECONDS = 3.0
 """How long a claim waits for an earlier one whose addresses are free."""
 _FIRST_PAUSE, _PAUSE_GROWTH = 0.05, 1.5
@@ -115,7 +116,8 @@ class FixedLinks:
         pod = {"apiVersion": "v1", "kind": "Pod", "namespace": request.allocation.claim_namespace}
         pod |= {"name": request.pod_name, "uid": request.pod_uid}
         message = f"this pod gets an ordinary address of {pool.origin or pool.title}, because {kept}"
-        event = functools.partial(warn, self.cluster, pod, "FixedAddressKept", message, component=self.driver)
+        message += f"; if that is intended, give it the label {EXEMPT_LABEL}, and otherwise an item of its own"
+        event = functools.partial(warn, self.cluster, pod, _KEPT_REASON, message, component=self.driver)
         self.warnings.add(request, event)
 
     def _other_links(self, request: AssignAddresses, pod: JsonObject, own: Pool) -> Iterator[_OtherLink]:
