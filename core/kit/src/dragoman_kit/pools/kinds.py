@@ -6,6 +6,8 @@ from typing import Final
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.json_access import list_at, text_at
 
+__all__ = ["FIXED", "FIXED_KEY", "ORDINARY", "STABLE", "address_kind", "by_address", "described"]
+
 FIXED: Final = "fixed"
 STABLE: Final = "stable"
 ORDINARY: Final = "ordinary"
