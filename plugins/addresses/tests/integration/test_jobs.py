@@ -7,7 +7,7 @@ from dragoman_addresses.pool._matching import LAST_USE
 from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
 from dragoman_hookspecs import DeviceError
 
-from .test_fixed import LAN, create, end, host, item, schedule, start
+from .fixed import LAN, create, end, host, item, schedule, start
 from .world import OWNER, PODS, Filtered, until
 
 REVISION = {"pod-template-hash": "5d4f6b7c8d"}

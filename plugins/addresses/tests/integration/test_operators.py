@@ -5,7 +5,7 @@ import pytest
 from dragoman_addresses.pool._reservations import RESERVATIONS
 from dragoman_kit.pools.replicas import replica_of
 
-from .test_fixed import create, end, host, item, start
+from .fixed import create, end, host, item, start
 from .world import PODS, Filtered, identity, until
 
 KAFKA = {"apiVersion": "core.strimzi.io/v1beta2", "kind": "StrimziPodSet", "name": "kafka", "uid": "any"}

@@ -9,7 +9,7 @@ from dragoman_addresses.pool import _fixed_links
 from dragoman_addresses.pool._reservations import RESERVATIONS
 from dragoman_hookspecs import DeviceError
 
-from .test_fixed import create, end, host, item, schedule
+from .fixed import create, end, host, item, schedule
 from .world import CLAIMS, DRIVER, PODS, Filtered, until
 
 
