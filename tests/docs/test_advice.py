@@ -31,7 +31,8 @@ SHOWN_INSIDE_ANOTHER = {
 NO_WARNINGS = {
     "shown as UpgradeBlocked": "CapabilityMissing CdiDirChanged DriverChanged GaveBack MountMissing NamespaceMismatch "
     "NoHandover PluginFailing PluginLost SettingsRefused StateDirChanged",
-    "events of the type Normal": "AddressesProbed DeviceRecovered NetworkAttached NetworkReady ProblemResolved",
+    "events of the type Normal": "AddressesProbed DeviceRecovered NetworkAttached NetworkReady ProblemResolved "
+    "AddressConfirmed AddressTakenOver StandingBy",
     "only in the facts of another problem": "LinkDeleted LinkDown NoCarrier NoParent NoPool NotYetStable "
     "EntryConflict NoEntryAttribute "
     "HostUsesLink KernelUnsupported LinkUnusable PfNotProvisioned RdmaPortInactive TooFewQueues VfLost VfUnavailable",
@@ -55,6 +56,7 @@ EVENT_ADVICE = {
     "AddressNotPersistent": "restart the virtual machine",
     "AddressNotPublished": "use addressFrom, or have that rule added",
     "AddressReplaced": "exclude the addresses of other machines from",
+    "AddressStillAnswered": "shut that node down",
     "ChecksumOffloadOff": "securityContext.capabilities.drop",
     "Conflicting": "change a nodeSelector",
     "DefaultRouteMoved": "cluster DNS; to keep",

@@ -4,7 +4,7 @@ The kernel itself is tested elsewhere; here a link is a name and an identity, an
 """
 
 import asyncio
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 
 from dragoman.model.claims.sandboxes import LinkInPod
 from dragoman.model.devices.host_links import Topology
@@ -165,6 +165,31 @@ class MemoryLinks:
 
     async def set_muted(self, netns: Netns, interface: str, *, muted: bool) -> None:
         """Do nothing: these links carry no traffic."""
+
+    async def muting_obstacle(self) -> str:
+        """Return an obstacle, so that none of these links gets a role."""
+        return "its link carries no traffic"
+
+    async def mute(self, netns: Netns, interface: str) -> None:
+        """Do nothing: these links carry no traffic."""
+
+    async def unmute(self, netns: Netns, interface: str) -> None:
+        """Do nothing, for the same reason."""
+
+    async def probe_muted(
+        self, netns: Netns, interface: str, addresses: Sequence[str], identity: str
+    ) -> dict[str, str]:
+        """Return no answers."""
+        return {}
+
+    async def announce(
+        self, netns: Netns, interface: str, addresses: Sequence[str], identity: str, *, router: bool
+    ) -> None:
+        """Do nothing."""
+
+    async def carriers(self, records: Mapping[str, Record], reread: Collection[str]) -> dict[str, Sequence[bool]]:
+        """Return that each link has carrier."""
+        return dict.fromkeys(records, (True,))
 
     async def forwards(self, netns: Netns, interface: str) -> bool:
         """Return False: these links carry no traffic."""

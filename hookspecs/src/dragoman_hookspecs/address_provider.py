@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 
 from dragoman_hookspecs._cluster import Cluster
 from dragoman_hookspecs._markers import hook_of
-from dragoman_hookspecs.allocations import AddressLease, Allocation, AssignedAddresses, JsonObject, Netns
+from dragoman_hookspecs.allocations import AddressLease, AddressRole, Allocation, AssignedAddresses, JsonObject, Netns
 from dragoman_hookspecs.descriptors import AddressProvider
 
 # --- Hooks ------------------------------------------------------------------------------------------------------------
@@ -108,6 +108,20 @@ def check_standby(request: CheckStandby) -> bool:
     """
 
 
+@hook_of(AddressProvider)
+def choose_role(request: ChooseRole) -> AddressRole | None:
+    """Return whether a link should be ``ACTIVE`` or a ``STANDBY`` now, or None while that is unknown. Optional.
+
+    When: if ``assign_addresses`` set ``role``, or the provider has passed the lease to ``role_changed``. Core mutes a
+    standby. Before a standby becomes active, core probes until nobody answers, and afterwards it announces.
+    How often: after each change of the link or its role, after ``role_changed``, and every few seconds.
+    May already be true: the agent has restarted, and the link has the role in ``lease.assigned``.
+    Never: wait for the network, or give the addresses to another link before a call has shown the role ``STANDBY``.
+    Return ``ACTIVE`` for an ``UNCONFIRMED`` link only after checking again that it holds the addresses.
+    Raises: any error is logged, and counts as None.
+    """
+
+
 # --- Requests ---------------------------------------------------------------------------------------------------------
 
 
@@ -122,6 +136,8 @@ class RecoverAddresses:
     unrecorded: Callable[[], Collection[str]] = tuple
     """Returns the IP addresses that pods on this node have although the ledger does not know them, as after a loss of
     state. Treat them as in use. An address is no longer returned once its pod has ended. Any thread may call it."""
+    role_changed: Callable[[str], None] = lambda _: None
+    """Makes core call ``choose_role`` for the lease with this ID. It never blocks, and any thread may call it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -155,6 +171,8 @@ class AssignAddresses:
     taken: Mapping[str, str] = field(default_factory=dict)
     """The addresses in ``lease.assigned`` that other machines use, without a prefix length, each with that machine's
     MAC. Return other addresses without waiting, or ``lease.assigned`` if the device must keep those."""
+    muting_obstacle: str = ""
+    """Why the device cannot be muted, as a clause that starts in lower case. Unless it is empty, set no ``role``."""
     may_replace: bool = True
     """Always True."""
 
@@ -223,3 +241,17 @@ class CheckStandby:
     """A lease whose addresses another link still has on purpose: the provider has assigned them as ``shared``."""
 
     lease: AddressLease
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ChooseRole:
+    """A link whose addresses can move between running pods."""
+
+    lease: AddressLease
+    """``assigned.role`` is the link's present role. If that is ``STANDBY``, the link is muted or in no pod."""
+    pod_name: str = ""
+    """The pod that has the link, or is to get it."""
+    pod_uid: str = ""
+    """That pod's UID."""
+    link_works: bool = False
+    """Whether the link is in its pod and has carrier."""

@@ -113,7 +113,10 @@ class Saboteur:
                 needs_link = self.point in {"attach_addresses", "detach_addresses"}
                 addresses = () if needs_link else (_address(request.lease),)
                 return api.AssignedAddresses(
-                    addresses=addresses, needs_link=needs_link, shared=self.point == "check_standby"
+                    addresses=addresses,
+                    needs_link=needs_link,
+                    shared=self.point == "check_standby",
+                    role=api.AddressRole.ACTIVE if self.point == "choose_role" else None,
                 )
             case "verify_links":
                 return [""] * len(request.links)

@@ -93,6 +93,7 @@ POINTS = {
         "attach_addresses": _START_ANSWER,
         "detach_addresses": Expected(),
         "check_standby": _ANSWER,
+        "choose_role": _ANSWER,
     },
     "Writer": {
         **LIFE_CYCLE,
@@ -128,7 +129,16 @@ POINTS = {
 _AFTER_HANG = {
     "prune_metadata": Pods.CANNOT_START,  # It might yet remove a new claim's files.
     **dict.fromkeys(
-        ("stop", "apply_settings", "recover_devices", "sweep_links", "detach_addresses", "check_standby"), Pods.MAY_WAIT
+        (
+            "stop",
+            "apply_settings",
+            "recover_devices",
+            "sweep_links",
+            "detach_addresses",
+            "check_standby",
+            "choose_role",
+        ),
+        Pods.MAY_WAIT,
     ),
 }
 """The hooks that affect pods only if they hang."""

@@ -8,13 +8,14 @@ A namespace's *cookie* identifies it even if its path is reused. A *snapshot* is
 
 import fcntl
 import os
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import cached_property, partial
 from pathlib import Path
 
 from dragoman.aio.shared_reader import SharedReader
 from dragoman.aio.threads import DaemonThreads
 from dragoman.linux import forwarding
+from dragoman.linux.carriers import Carriers
 from dragoman.linux.held_namespaces import HeldNamespaces
 from dragoman.linux.link_events import Removed, watch_removed_links
 from dragoman.linux.topology import read_topology
@@ -27,6 +28,8 @@ from dragoman_kit.netlink import Netlink, step, wire
 from dragoman_kit.pod._links import describe
 
 _THREADS = 4
+_TAKEOVER_THREADS = 32
+"""Probes wait for answers, and the death of another node starts many at once."""
 _NS_GET_USERNS = 0xB701
 """The ioctl that returns a descriptor of the user namespace which owns a namespace (ioctl_ns(2))."""
 
@@ -43,7 +46,10 @@ class HostLinks:
     def __init__(self, host: HostPaths | None = None, *, threads: int = _THREADS) -> None:
         self._host = host or HostPaths()
         self._threads = DaemonThreads("links", threads)
+        self._takeovers = DaemonThreads("takeovers", _TAKEOVER_THREADS)
         self._view = HostView()
+        self._carriers = Carriers()
+        self._muting_obstacle: str | None = None
         self.held_namespaces = HeldNamespaces()
         # Callers that ask at the same time share one reading of the host's links. The pods of a job start together, and
         # that reading is the largest part of a claim's work with the kernel.
@@ -56,6 +62,8 @@ class HostLinks:
     def close(self) -> None:
         """Let the threads exit after their current calls."""
         self._threads.close()
+        self._takeovers.close()
+        self._carriers.close()
         self._view.close()
         self.held_namespaces.release_all()
 
@@ -138,6 +146,40 @@ class HostLinks:
     async def set_muted(self, namespace: Netns, interface: str, *, muted: bool) -> None:
         """Keep a pod's kernel from sending on the link of this name, or let it send again. Raises ``DeviceError``."""
         await self._run(pod.set_muted, namespace, interface, muted=muted)
+
+    async def muting_obstacle(self) -> str:
+        """Return why this node cannot ``mute`` a link, or "". Never raises, because every assignment asks."""
+        if self._muting_obstacle is None:
+            try:
+                self._muting_obstacle = await self._run(pod.muting_obstacle)
+            except DeviceError as error:
+                return str(error)
+        return self._muting_obstacle
+
+    async def mute(self, namespace: Netns, interface: str) -> None:
+        """Drop all frames of a pod's link, but for those of ``probe_muted``. Raises ``DeviceError``."""
+        await self._run(pod.mute_link, namespace, interface)
+
+    async def unmute(self, namespace: Netns, interface: str) -> None:
+        """Undo ``mute``, if the link is muted. Raises ``DeviceError``."""
+        await self._run(pod.unmute_link, namespace, interface)
+
+    async def probe_muted(
+        self, namespace: Netns, interface: str, addresses: Sequence[str], identity: str
+    ) -> Mapping[str, str]:
+        """Return the MAC of each other machine that has one of a muted link's addresses. Raises ``DeviceError``."""
+        return await self._takeovers.run(partial(pod.probe_muted, namespace, interface, addresses, identity=identity))
+
+    async def announce(
+        self, namespace: Netns, interface: str, addresses: Sequence[str], identity: str, *, router: bool
+    ) -> None:
+        """Announce the addresses of a link that was muted. Raises ``DeviceError``."""
+        announce = partial(pod.announce_link, namespace, interface, addresses, identity=identity, router=router)
+        await self._takeovers.run(announce)
+
+    async def carriers(self, records: Mapping[str, Record], reread: Collection[str]) -> Mapping[str, Sequence[bool]]:
+        """Return whether attached links have had carrier since the last call. Raises ``DeviceError``."""
+        return await self._run(self._carriers.poll, records, reread)
 
     async def forwards(self, namespace: Netns, interface: str) -> bool:
         """Return whether a pod's link forwards IPv4 packets; False if it is not there. Raises ``DeviceError``."""

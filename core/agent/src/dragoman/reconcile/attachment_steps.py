@@ -26,7 +26,7 @@ from dragoman.model.claims.addresses import once_used
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import as_prepared
 from dragoman.plugins.hooks import PluginMissing
-from dragoman.reconcile import access, link_steps, pod_forwarding, returning, routers, standby, tag_filters
+from dragoman.reconcile import access, link_steps, muting, pod_forwarding, returning, routers, standby, tag_filters
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Presence
 from dragoman_hookspecs import (
@@ -76,6 +76,7 @@ async def attach(
     snapshot = next((result for result in results if isinstance(result, dict)), None)  # the checks return None
 
     router = await routers.of_pod(context, row, sandbox)
+    row = await muting.before_attach(context, row)
 
     # Store the ATTACHING row before anything changes, so that a detach can undo whatever follows.
     attachment = AttachmentRow.of(row.key, sandbox, netns, snapshot)
@@ -109,8 +110,11 @@ async def _finish_attach(
     attached = attachment.attached  # the manager's result, if an earlier call got that far
     if attached is None:
         probing = _with_probe(record, probe) if _may_probe(context, row, sandbox) else _without_probe(record)
+        if row.is_muted:
+            probing = replace(probing, safeguards=replace(probing.safeguards, muted=True))
         request = context.with_siblings(row, probing)
         attached = await context.hooks.attach_device(row.manager, request, netns, attachment.pod_name)
+        await muting.after_move(context, row, attachment, attached.interface)
         await tag_filters.after_move(context, row, attachment)
     if attachment.inherits_forwarding is None:
         was_on = await pod_forwarding.turn_off_ipv4(context, row, attachment, attached.interface)
@@ -128,6 +132,7 @@ async def _finish_attach(
 
     context.ledger.put_attachments([replace(attachment, state=AttachmentState.ATTACHED)])
     _record_first_use(context, row)
+    muting.after_attach(context, row, attachment)
     _log(row, sandbox, f"is in {sandbox}" + (f" as {attached.interface}" if attached.interface else ""))
 
 

@@ -15,7 +15,7 @@ from dragoman.ledger.ledger import Ledger
 from dragoman.model.allocations import rebuild
 from dragoman.model.allocations.hook_records import to_record
 from dragoman.model.allocations.placement import SandboxTable
-from dragoman.model.allocations.records import AllocationRow, AttachmentKey, AttachmentRow
+from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
 from dragoman.model.claims.claim import Claim, ClaimRef
 from dragoman.model.claims.closed_vlans import TagFilter
 from dragoman.model.claims.parameters import Kind
@@ -65,6 +65,8 @@ class EngineContext:
     removes the devices that have no row."""
     tag_filters: dict[AttachmentKey, TagFilter] = field(default_factory=dict)
     """The rules of ``tag_filters``, for the links of untagged Networks."""
+    just_assigned: set[AllocationKey] = field(default_factory=set)
+    """The active links that this run of the agent has had assigned, and has not attached yet. See ``muting``."""
     reallocated: ReallocatedClaims = field(init=False)
     address_log: AddressLog = field(init=False)
 

@@ -12,6 +12,7 @@ from dragoman.aio.tasks import Work
 from dragoman.model.allocations.descriptions import is_available
 from dragoman.model.allocations.records import AllocationKey
 from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.reconcile.address_roles import AddressRoles
 from dragoman.reconcile.claims import ClaimService
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.rebuild import LedgerRebuild
@@ -32,6 +33,7 @@ class Engine:
         self.workers = Workers(context)
         self.sandboxes = SandboxService(context, self.workers)
         self.verifier = Verifier(context, self.workers)
+        self.roles = AddressRoles(context, self.workers)
         self.recovery = NodeRecovery(context, self.workers, self.verifier)
         self.rebuild = LedgerRebuild(context, self.sandboxes, self.recovery)
         self.claims = ClaimService(context, self.workers, self.rebuild)
@@ -40,7 +42,7 @@ class Engine:
 
     def background(self) -> Sequence[Work]:
         """Return the tasks to run while the agent is active."""
-        periodic = self.verifier.run, self.sweeper.run, self.recovery.run, self.sandboxes.resync_missed
+        periodic = self.verifier.run, self.roles.run, self.sweeper.run, self.recovery.run, self.sandboxes.resync_missed
         return self.watch_links, self.sandboxes.lookup.run, self.rebuild.run, self.status_check.run, *periodic
 
     async def watch_links(self) -> None:

@@ -129,6 +129,31 @@ class Links(Protocol):
     async def set_muted(self, netns: Netns, interface: str, /, *, muted: bool) -> None:
         """Keep a pod's kernel from sending on the link of this name, or let it send again."""
 
+    async def muting_obstacle(self) -> str:
+        """Return why this node cannot ``mute`` a link, or ""."""
+
+    async def mute(self, netns: Netns, interface: str, /) -> None:
+        """Drop all frames of a pod's link, but for those of ``probe_muted``."""
+
+    async def unmute(self, netns: Netns, interface: str, /) -> None:
+        """Undo ``mute``, if the link is muted."""
+
+    async def probe_muted(
+        self, netns: Netns, interface: str, addresses: Sequence[str], identity: str, /
+    ) -> Mapping[str, str]:
+        """Return the MAC of each other machine that answers for one of a muted link's addresses."""
+
+    async def announce(
+        self, netns: Netns, interface: str, addresses: Sequence[str], identity: str, /, *, router: bool
+    ) -> None:
+        """Announce the addresses of a link that was muted."""
+
+    async def carriers(self, records: Mapping[str, Record], reread: Collection[str], /) -> Mapping[str, Sequence[bool]]:
+        """Return whether attached links have had carrier since the last call, oldest state first.
+
+        A link without a change is left out, unless its key is new or in ``reread``. Calls must not overlap.
+        """
+
     async def forwards(self, netns: Netns, interface: str, /) -> bool:
         """Return whether a pod's link forwards IPv4 packets."""
 

@@ -71,4 +71,5 @@ class StandbyLinks:
 
 
 def _shares_addresses(row: AllocationRow) -> bool:
-    return row.addresses is not None and row.addresses.shared and isinstance(row.target, Link)
+    """Return whether this is a guest's link. One with a role is muted by ``address_roles`` instead."""
+    return row.addresses is not None and row.addresses.shared and row.role is None and isinstance(row.target, Link)

@@ -74,7 +74,8 @@ class Worker:
         self._uid = uid
         self._pool = pool
         """All workers, from which this one removes itself."""
-        self._lock = asyncio.Lock()
+        self.lock = asyncio.Lock()
+        """Held during a pass, and by whoever else changes the claim's rows."""
         self._joinable: tuple[Request, asyncio.Task[Outcome]] | None = None
         """The last request and its task, which an equal request joins."""
         self._backoff = Backoff(FIRST_RETRY, LAST_RETRY)
@@ -105,7 +106,7 @@ class Worker:
         task = asyncio.current_task()
         assert task is not None
         try:
-            async with self._lock:
+            async with self.lock:
                 await self._reconcile(request, outcome)
                 self._schedule_retry(outcome)
         finally:

@@ -115,6 +115,7 @@ class Limits:
     detach_addresses: Seconds = 30
     check_addresses: Seconds = 30
     check_standby: Seconds = 2
+    choose_role: Seconds = 2
     write_metadata: Seconds = 10
     remove_metadata: Seconds = 10
     prune_metadata: Seconds = 60

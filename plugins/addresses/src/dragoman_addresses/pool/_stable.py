@@ -19,7 +19,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from http import HTTPStatus
 
-from dragoman_addresses.pool import _first_use
+from dragoman_addresses.pool import _failover, _first_use
 from dragoman_addresses.pool._choices import Choices, addresses_in_use, choose_address
 from dragoman_addresses.pool._first_use import FirstUse
 from dragoman_addresses.pool._identity import Identity
@@ -39,6 +39,7 @@ from dragoman_addresses.pool._reservations import (
     find,
     read_reservation,
 )
+from dragoman_addresses.pool._roles import Roles
 from dragoman_addresses.pool._waiting import AddressUnavailable
 from dragoman_addresses.pool._whereabouts import KEPT, Whereabouts
 from dragoman_addresses.pool.blocks import HOLDER_LABEL, NodeBlocks, State, holder_label
@@ -96,9 +97,12 @@ class StableAddresses:
     the queue looks at ``_leases`` only after reading the reservation. So it never takes a new holder for an ended one.
     """
 
-    def __init__(self, context: Context, cluster: Cluster, known: RecoverAddresses, ip_pools: IpPoolReader) -> None:
+    def __init__(
+        self, context: Context, cluster: Cluster, known: RecoverAddresses, ip_pools: IpPoolReader, roles: Roles
+    ) -> None:
         """Start from ``known``: the leases in the ledger, each with the addresses that it was ``assigned``."""
         self._ip_pools = ip_pools
+        self._roles = roles
         self._cluster = cluster
         self._logger = context.logger
         self._node = context.node_name
@@ -139,6 +143,10 @@ class StableAddresses:
         }
         """The watches of this node's reservations, as first and as second holder. One selector cannot cover both."""
         self._unstarted = dict(self._informers)
+
+        for lease, answer in self._assigned.items():
+            if answer.role:
+                roles.add(lease, answer)
 
         self._leftovers_delay = 1.0
         for name in (_LEFTOVERS, *names.values()):
@@ -208,6 +216,14 @@ class StableAddresses:
         self._assigned[holder.lease] = answer
         return answer
 
+    def record(self, lease: str, answer: AssignedAddresses) -> None:
+        """Note the final answer for a lease that ``assign`` was called for, be it as a holder or as a standby."""
+        self._assigned[lease] = answer
+        if answer.role:
+            self._roles.add(lease, answer)
+        else:
+            self._roles.remove(lease)
+
     @contextlib.contextmanager
     def reassigning(self, lease: AddressLease, identity: Identity | None) -> Iterator[None]:
         """Keep a lease's reservation while the block assigns it other addresses, and give up the one that is left over.
@@ -220,6 +236,7 @@ class StableAddresses:
 
         self._leases[lease.id] = None
         former = self._assigned.pop(lease.id, None)
+        self._roles.remove(lease.id)
         try:
             yield
         except BaseException:
@@ -230,6 +247,7 @@ class StableAddresses:
             self._end(lease.id, is_unused=former is None or lease.assigned.is_mac_unproven)
             if answer := self._assigned.get(lease.id):
                 self._leases[lease.id] = answer.state[STATE_KEY]
+                self.record(lease.id, answer)
             else:
                 del self._leases[lease.id]
             if former:
@@ -249,6 +267,7 @@ class StableAddresses:
     def release(self, lease: AddressLease) -> None:
         """Give up a lease's reservation in the background, so that a pod can end while the API server is away."""
         self._assigned.pop(lease.id, None)
+        self._roles.remove(lease.id)
         self._displaced.discard(lease.id)
         if lease.id not in self._leases:
             return
@@ -304,7 +323,7 @@ class StableAddresses:
             self._watch(SECOND_LABEL)
 
         is_being_removed = reservation.deleted and not reservation.holders
-        changed = _first_use.recorded(reservation.with_holders(holders), first_use)
+        changed = _first_use.recorded(_failover.without_successor(reservation).with_holders(holders), first_use)
         held = None if is_being_removed else changed.write(self._cluster)
         if not held:
             raise AddressUnavailable(
@@ -430,10 +449,12 @@ class StableAddresses:
         for lease, answer in answers.items():
             if self._assigned.get(lease) is not answer:  # released or assigned again during the read
                 continue
-            if reservation is None or lease not in ours:
+            if reservation and lease in ours and len(reservation.holders) == 1:
+                self._roles.adopt(lease, answer, reservation)
+                if reservation.addresses != addresses_of(answer):
+                    self._store_again(reservation, addresses_of(answer))
+            elif lease not in ours and not self._roles.has_role(lease):
                 self._hold_again(name, reservation, lease, answer)
-            elif len(reservation.holders) == 1 and reservation.addresses != addresses_of(answer):
-                self._store_again(reservation, addresses_of(answer))
 
     def _find_leftovers(self) -> None:
         """Enqueue the reservations that name this node, because they can outlive the ledger that used them.

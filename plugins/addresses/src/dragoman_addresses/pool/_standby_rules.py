@@ -16,6 +16,11 @@ def is_replaced_by(holder_pod: JsonObject, pod: JsonObject) -> bool:
     return old_deployment == new_deployment and old_hash != new_hash
 
 
+def is_of_deployment(pod: JsonObject) -> bool:
+    """Return whether a pod belongs to a Deployment."""
+    return _replica_set(pod) is not None
+
+
 def _replica_set(pod: JsonObject) -> tuple[str, str] | None:
     """Return the name of a pod's Deployment and the hash of its template, of which its ReplicaSet's name consists."""
     template_hash = text_at(pod, "metadata", "labels", "pod-template-hash")

@@ -28,7 +28,9 @@ from dragoman_addresses.pool._ip_pools import IpPoolReader, container_id
 from dragoman_addresses.pool._pods import StartingPods
 from dragoman_addresses.pool._requested import requested
 from dragoman_addresses.pool._reservations import DAEMON_SET, MACHINE_INSTANCE, STATE_KEY, read_reservation
+from dragoman_addresses.pool._roles import Roles
 from dragoman_addresses.pool._stable import CrdOutdated, StableAddresses, setup_advice
+from dragoman_addresses.pool._standbys import Standbys
 from dragoman_addresses.pool._static_check import StaticCheck
 from dragoman_addresses.pool._taken import TakenAddresses
 from dragoman_addresses.pool._waiting import AddressUnavailable, Exhausted, Waiters
@@ -41,6 +43,7 @@ from dragoman_addresses.settings import PoolSettings
 from dragoman_addresses.spec import Pool, StoredPool, addresses_of, drawn_of
 from dragoman_hookspecs import (
     AddressLease,
+    AddressRole,
     ApiRefused,
     ApplySettings,
     AssignAddresses,
@@ -48,6 +51,7 @@ from dragoman_hookspecs import (
     AttachPending,
     CheckAddresses,
     CheckStandby,
+    ChooseRole,
     Cluster,
     Context,
     DeviceError,
@@ -138,6 +142,12 @@ class PoolProvider:
         session = self._session
         return session is None or session.is_standby(request.lease.id)
 
+    @hookimpl
+    def choose_role(self, request: ChooseRole) -> AddressRole | None:
+        """Return whether the link holds its fixed address, or stands by for it."""
+        session = self._session
+        return session.roles.choose(request) if session else None
+
 
 class _Session:
     """The provider's state between recovery and stop. A node that uses no pool opens no watch."""
@@ -164,8 +174,10 @@ class _Session:
         """Returns the addresses that pods on this node have although the ledger does not know them."""
 
         ip_pools = IpPoolReader(cluster, container_id(context.driver_name, context.node_name))
-        self._stable = StableAddresses(context, cluster, known, ip_pools)
+        self.roles = Roles(context, cluster, known.role_changed)
+        self._stable = StableAddresses(context, cluster, known, ip_pools, self.roles)
         self._pods = StartingPods(cluster)
+        self._standbys = Standbys(cluster, context.node_name, self._pods, self._stable, self.roles)
         self._warning_checks = WarningChecks(context.logger)
         self._report_problems = context.report_problems
         self._problems: list[Problem] = []
@@ -215,6 +227,8 @@ class _Session:
         """Exchange a lease's drawn addresses that other machines have, and follow an edit of the pool."""
         lease, former = request.lease, request.lease.assigned
         assert former is not None
+        if former.is_muted:  # It has the addresses of its reservation's holder.
+            return former
         if request.taken:
             # Releases before 0.1.10 did not mark ordinary addresses as drawn.
             drawn = former.drawn or (() if STATE_KEY in former.state else former.addresses)
@@ -324,10 +338,8 @@ class _Session:
             avoided = IpSet((*routers.intervals, *orphans.intervals, *used.intervals))
             choices = Choices(requested=wanted, held=held, avoided=avoided, taken=self._taken.addresses)
             try:
-                return self._stable.assign(request, lasting, pool, choices)
-            except AddressUnavailable:
-                if not _fixed.vacate(self._cluster, lasting, pool, request.lease.id):
-                    raise
+                if lasting.fixed:
+                    return self._standbys.hold_or_stand_by(request, lasting, pool, choices)
                 return self._stable.assign(request, lasting, pool, choices)
             except CrdOutdated:
                 # Only a DaemonSet's pod, and a guest without an IPAMClaim, go on with ordinary addresses.
@@ -362,7 +374,8 @@ class _Session:
             return claimed
         with setup_advice(pool):
             pod = self._pods.find(request) if pool.fixed else None
-            if fixed := self._fixed_links.identify(request, pod, pool):
+            fixed = self._fixed_links.identify(request, pod, pool)
+            if fixed and not self._standbys.is_further_link(request, fixed):
                 return fixed
             stable = identity() if pool.stable or pool.hand_edited else None
             # Turning ``stable`` off by hand in a generated pool takes nobody's reservation out of use.
@@ -401,6 +414,7 @@ class _Session:
     def close(self) -> None:
         self._closed.set()
         self._stable.close()
+        self.roles.close()
         self._warning_checks.close()
         self._wakeup.set()
         with self._lock:  # waits for a request in flight

@@ -12,13 +12,17 @@ import contextlib
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
+from dragoman.aio.threads import call_on_loop
+from dragoman.aio.wakeup import Wakeup
 from dragoman.model.packages import package_note
 from dragoman.plugins.hooks.calls import PluginCalls, PluginError, PluginMissing, PluginTimeout, about
 from dragoman_hookspecs import (
     AddressLease,
     AddressProvider,
+    AddressRole,
     Allocation,
     AssignAddresses,
     AssignedAddresses,
@@ -26,6 +30,7 @@ from dragoman_hookspecs import (
     Attached,
     CheckAddresses,
     CheckStandby,
+    ChooseRole,
     Cluster,
     DetachAddresses,
     DeviceError,
@@ -61,6 +66,9 @@ class AddressHooks:
         """By provider type: the plugin object that has seen the leases, represented by its ``relay`` attribute. A
         plugin that is recreated for new settings has another relay, and so is recovered again."""
         self._recovering: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
+        self.roles_changed = Wakeup()
+        """Set when the role of a link may have to change."""
+        self._changed_roles: set[str] = set()
 
     async def recover(self, records: Sequence[Record], *, complete: bool) -> None:
         """Show every provider its leases. ``complete`` is false while a lost ledger is being rebuilt. Never raises."""
@@ -202,13 +210,49 @@ class AddressHooks:
         except DragomanError:  # logged by the call
             return True
 
+    async def choose_role(self, record: Record, pod_name: str, pod_uid: str, *, works: bool) -> AddressRole | None:
+        """Return the role that a link should have, or None if its provider does not know or fails. Never raises."""
+        lease = _lease(record)
+        if lease.id in self._leases:
+            self._leases[lease.id] = lease  # A later recovery must show the present role.
+        calls = self._providers().get(lease.provider)
+        if calls is None or not (self.complete and calls.plugin.has("choose_role")):
+            return None
+
+        request = ChooseRole(lease=lease, pod_name=pod_name, pod_uid=pod_uid, link_works=works)
+        try:
+            await self._recover(lease.provider, calls)
+            role: AddressRole | None = await calls.call("choose_role", request, about=about(record.allocation))
+        except DragomanError:  # logged by the call
+            return None
+        return role
+
+    def take_changed_roles(self) -> set[str]:
+        """Return the IDs of the leases that providers have passed to ``role_changed`` since the last call."""
+        changed, self._changed_roles = self._changed_roles, set()
+        return changed
+
+    def _role_changed(self, loop: asyncio.AbstractEventLoop, lease_id: str) -> None:
+        """Note a provider's call, from any thread."""
+
+        def note() -> None:
+            self._changed_roles.add(lease_id)
+            self.roles_changed.set()
+
+        call_on_loop(loop, note)
+
     async def _recover(self, type_: str, calls: PluginCalls) -> None:
         """Show a provider its leases, unless this plugin object has seen them already."""
         async with self._recovering[type_]:
             instance = calls.plugin.relay
             if self._recovered.get(type_) is not instance:
                 leases = tuple(lease for lease in self._leases.values() if lease.provider == type_)
-                request = RecoverAddresses(leases=leases, cluster=self._cluster, unrecorded=self.unrecorded or tuple)
+                request = RecoverAddresses(
+                    leases=leases,
+                    cluster=self._cluster,
+                    unrecorded=self.unrecorded or tuple,
+                    role_changed=partial(self._role_changed, asyncio.get_running_loop()),
+                )
                 await calls.call("recover_addresses", request)
                 self._recovered[type_] = instance
 

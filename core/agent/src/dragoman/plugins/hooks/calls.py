@@ -40,6 +40,7 @@ _HARMLESS = frozenset(
         "check_addresses",
         "check_config",
         "check_standby",
+        "choose_role",
         "plan_device",
         "device_metadata",
         "container_edits",
@@ -53,7 +54,7 @@ _HARMLESS = frozenset(
     }
 )
 """Hooks that change no device or file. An abandoned call of one of these can do no harm."""
-_REPEATED = frozenset({"verify_devices", "check_standby", "amend_devices", "observe_pod"})
+_REPEATED = frozenset({"verify_devices", "check_standby", "choose_role", "amend_devices", "observe_pod"})
 """Hooks that are called until they succeed. An expected error that comes twice in a row counts like a crash."""
 _UNATTENDED = _REPEATED | {"recover_addresses", "detach_addresses", "prune_metadata", "container_variables"}
 """Hooks whose failure fails no claim, and so would only be in the log."""
@@ -62,7 +63,7 @@ _UNNAMED = frozenset(name for name, hook in HOOKS.items() if hook.kind in {Devic
     "amend_devices",
 }
 """Hooks whose errors are shown with a claim, where nothing else names the plugin."""
-_FREQUENT = frozenset({"verify_devices", "verify_links", "check_standby", "amend_devices"})
+_FREQUENT = frozenset({"verify_devices", "verify_links", "check_standby", "choose_role", "amend_devices"})
 """Hooks that run every few seconds, so that a log line for each success would hide all others."""
 _BUG_SECONDS = 60.0
 """How long the plugin's status shows such a failure, unless the hook succeeds earlier."""

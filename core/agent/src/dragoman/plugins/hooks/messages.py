@@ -3,6 +3,7 @@
 Secrets are removed, long texts and lists are cut, and what is not UTF-8 is replaced.
 """
 
+import enum
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any, Final
@@ -33,7 +34,7 @@ def cleaned(result: Any) -> Any:
     match result:
         case list() | tuple():
             return [cleaned(item) for item in result]
-        case str():
+        case str() if not isinstance(result, enum.Enum):
             result = bounded(redact_text(result))
         case InvalidConfig():
             result = _with_faults(result, [redact_fault(fault) for fault in result.faults])

@@ -11,6 +11,7 @@ from dragoman.plugins.hooks.messages import cleaned, first
 from dragoman.plugins.hooks.values import size_errors, value_errors
 from dragoman.text import bounded
 from dragoman_hookspecs import (
+    AddressRole,
     Amendment,
     AssignedAddresses,
     Attached,
@@ -54,7 +55,9 @@ _TYPES: dict[str, Any] = {
 """Required result types. The other hooks return nothing or are checked separately."""
 _ONE_FOR_EACH = {"verify_links": ("links", str), "describe_claim": ("devices", DeviceDescription)}
 """For the hooks that answer each item of a list: the name of that list in the request, and the type of an answer."""
-_WITH_RESULT = frozenset({*_TYPES, *_ONE_FOR_EACH, "verify_devices", "check_config", "check_link", "amend_devices"})
+_OPTIONAL: dict[str, type] = {"check_config": InvalidConfig, "check_link": InvalidConfig, "choose_role": AddressRole}
+"""The result types of the hooks that may also return None."""
+_WITH_RESULT = frozenset({*_TYPES, *_ONE_FOR_EACH, *_OPTIONAL, "verify_devices", "amend_devices"})
 
 
 class WrongResult(Exception):
@@ -112,8 +115,8 @@ def _records(request: Any, answers: int) -> Sequence[Record | None]:
 
 
 def _errors(hook: str, request: Any, result: Any) -> Iterable[Fault]:
-    if hook in {"check_config", "check_link"}:
-        return _type_error(result, InvalidConfig) if result is not None else ()
+    if hook in _OPTIONAL:
+        return _type_error(result, _OPTIONAL[hook]) if result is not None else ()
     if hook in {"recover_devices", "verify_devices"}:
         return _answer_errors(request.records, result, Recovered if hook == "recover_devices" else Verified)
     if hook == "amend_devices":

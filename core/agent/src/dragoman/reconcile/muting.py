@@ -1,0 +1,79 @@
+"""What the steps of a prepare and an attach do for a link that has a role. ``address_roles`` changes the role later."""
+
+from dataclasses import replace
+
+from loguru import logger
+
+from dragoman.model.allocations.records import AllocationRow, AttachmentRow
+from dragoman.model.claims.status import Event
+from dragoman.reconcile.context import EngineContext
+from dragoman_hookspecs import AddressRole, Link
+
+
+async def obstacle(context: EngineContext, row: AllocationRow) -> str:
+    """Return why a device cannot be muted, or "". Whether it is a link shows only once it has been set up."""
+    if row.prepared and not isinstance(row.target, Link):
+        return "its device is no link of the pod's kernel, as under vfio, and so cannot be muted"
+    if row.parameters.get("dhcp"):
+        return "its link uses DHCP, and so cannot be muted"
+    return await context.links.muting_obstacle()
+
+
+def with_role(row: AllocationRow, role: AddressRole, *, shared: bool) -> AllocationRow:
+    """Return the row of a link with another role."""
+    assert row.addresses is not None
+    return replace(row, addresses=replace(row.addresses, role=role, shared=shared))
+
+
+async def before_attach(context: EngineContext, row: AllocationRow) -> AllocationRow:
+    """Store and return the row of a link that is about to be attached. An active one may have lost its addresses."""
+    if row.addresses is None or row.role is not AddressRole.ACTIVE or row.key in context.just_assigned:
+        return row
+    # A link that has never had its addresses must probe as any other, so that it can still get different ones.
+    if row.conflicts or (row.addresses.is_mac_unproven and row.safeguards and row.safeguards.probe):
+        return row
+    row = with_role(row, AddressRole.UNCONFIRMED, shared=True)
+    context.ledger.put_allocations([row])
+    await context.ledger.flush()
+    return row
+
+
+async def after_move(context: EngineContext, row: AllocationRow, attachment: AttachmentRow, interface: str) -> None:
+    """Mute a link before its containers start, in case its manager has ignored ``Safeguards.muted``."""
+    if row.is_muted:
+        await context.links.mute(attachment.netns, interface)
+
+
+def after_attach(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:
+    """Have a link's role followed."""
+    context.just_assigned.discard(row.key)
+    if row.role:
+        context.hooks.addresses.roles_changed.set()
+    if row.role is AddressRole.STANDBY:
+        report_standby(context, row, attachment, was_active=False)
+
+
+def report_standby(context: EngineContext, row: AllocationRow, attachment: AttachmentRow, *, was_active: bool) -> None:
+    """Tell a pod that its link is a standby."""
+    cause = "moves to another pod" if was_active else "is in use by another pod"
+    message = f"{_addresses(row)} {cause}, so this pod stands by; {row.interface} is muted until it takes over"
+    _report(context, row, attachment, "StandingBy", message)
+
+
+def report_active(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:
+    """Tell a pod that its link has been unmuted. ``row`` has the former role."""
+    if row.role is AddressRole.UNCONFIRMED:
+        _report(context, row, attachment, "AddressConfirmed", f"{row.interface} answers for {_addresses(row)} again")
+    else:
+        _report(context, row, attachment, "AddressTakenOver", f"{row.interface} answers for {_addresses(row)} now")
+
+
+def _addresses(row: AllocationRow) -> str:
+    assert row.addresses is not None
+    return " with ".join(address.partition("/")[0] for address in row.addresses.addresses)
+
+
+def _report(context: EngineContext, row: AllocationRow, attachment: AttachmentRow, reason: str, message: str) -> None:
+    logger.bind(claim=row.claim.label, device=row.key.device, pod=attachment.sandbox.label).info("{}", message)
+    event = Event.on_pod(attachment.sandbox, reason, f"{row.title}: {message}")
+    context.events.enqueue(replace(event, warning=False))

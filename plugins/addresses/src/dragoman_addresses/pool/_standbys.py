@@ -1,0 +1,147 @@
+"""Assigns a fixed address that another pod holds to a standby, and gives a holder its role.
+
+A standby writes nothing, so any number can start. ``_roles`` takes the reservation for one of them once it is free.
+"""
+
+import threading
+from dataclasses import replace
+
+from dragoman_addresses.pool import _fixed, _standby_rules
+from dragoman_addresses.pool._choices import Choices, addresses_in_use
+from dragoman_addresses.pool._identity import Identity
+from dragoman_addresses.pool._pods import StartingPods, find_pod
+from dragoman_addresses.pool._reservations import SPEC_KEY, STATE_KEY, Holder, Reservation, random_mac, read_reservation
+from dragoman_addresses.pool._roles import NO_ROLE_KEY, Roles
+from dragoman_addresses.pool._stable import StableAddresses
+from dragoman_addresses.pool._waiting import AddressUnavailable
+from dragoman_addresses.spec import Pool
+from dragoman_hookspecs import AddressRole, AssignAddresses, AssignedAddresses, Cluster, JsonObject
+from dragoman_kit.pools import ipset, kinds
+
+_SAME_PARENT = "another pod has the address on its link's parent, and ipvlan allows an address only once there"
+
+
+class Standbys:
+    """Assigns fixed addresses. Thread-safe."""
+
+    def __init__(self, cluster: Cluster, node: str, pods: StartingPods, stable: StableAddresses, roles: Roles) -> None:
+        self._cluster = cluster
+        self._node = node
+        self._pods = pods
+        self._stable = stable
+        self._roles = roles
+        self._lock = threading.Lock()
+
+    def hold_or_stand_by(
+        self, request: AssignAddresses, identity: Identity, pool: Pool, choices: Choices
+    ) -> AssignedAddresses:
+        """Make a lease the holder of its fixed addresses, or else a standby. Raises like ``StableAddresses.assign``."""
+        self._check_parent(request, identity)
+        try:
+            held = self._stable.assign(request, identity, pool, choices)
+        except AddressUnavailable as busy:
+            if _fixed.vacate(self._cluster, identity, pool, request.lease.id):
+                answer = self._with_role(request, identity, pool, self._stable.assign(request, identity, pool, choices))
+            else:
+                answer = self._stand_by(request, identity, pool, busy)
+        else:
+            answer = self._with_role(request, identity, pool, held)
+        self._stable.record(request.lease.id, answer)
+        return answer
+
+    def is_further_link(self, request: AssignAddresses, identity: Identity) -> bool:
+        """Return whether another link of the pod has a role for these fixed addresses."""
+        return request.pod_uid in self._roles.pods_of(identity.blank.name, except_lease=request.lease.id)
+
+    def _check_parent(self, request: AssignAddresses, identity: Identity) -> None:
+        """Raise ``AddressUnavailable`` if a link with a role has the addresses on the same parent."""
+        if _shares_parent(request) and self._roles.pods_of(identity.blank.name, except_lease=request.lease.id):
+            raise AddressUnavailable(
+                f"the fixed address {identity.fixed} is in use on this node, and this pod waits for it; "
+                f"it cannot stand by, because {_SAME_PARENT}"
+            )
+
+    def _with_role(
+        self, request: AssignAddresses, identity: Identity, pool: Pool, held: AssignedAddresses
+    ) -> AssignedAddresses:
+        """Return the answer for a link that has just become the holder."""
+        pod = self._pods.find(request) if _is_movable(identity, pool) else None
+        if pod is None or (identity.fixed and identity.fixed.mac):
+            return held
+        if _obstacle(request, identity, pod):
+            return replace(held, state=held.state | {NO_ROLE_KEY: True})
+        return replace(held, role=AddressRole.ACTIVE) if pool.failover_seconds else held
+
+    def _stand_by(
+        self, request: AssignAddresses, identity: Identity, pool: Pool, busy: AddressUnavailable
+    ) -> AssignedAddresses:
+        """Return the answer for a standby. If the pod has to wait, raise ``busy``, with the reason if there is one."""
+        slot = identity.fixed
+        if slot is None or request.lease.assigned or not _is_movable(identity, pool):
+            raise busy
+        pod, stored = self._pods.find(request), read_reservation(self._cluster, identity.blank.name)
+        if pod is None or stored is None or len(stored.holders) != 1:
+            raise busy
+
+        (holder,) = stored.holders
+        if holder.lease == request.lease.id or holder.pod_uid == request.pod_uid or holder.instance:
+            raise busy
+        if not (pool.failover_seconds or self._is_rolling_update(stored, holder, pod)):
+            raise busy
+        has_same_parent = _shares_parent(request) and holder.node == self._node
+        if obstacle := _obstacle(request, identity, pod) or (_SAME_PARENT if has_same_parent else ""):
+            raise AddressUnavailable(f"{busy}; it cannot stand by, because {obstacle}", busy.candidates) from busy
+        if stored.is_fresh_copy or not set(slot.addresses) <= set(stored.addresses):  # The holder is still starting.
+            raise busy
+
+        assigned = pool.configuration(addresses_in_use(stored, pool))
+        mac = random_mac()
+        state = {
+            STATE_KEY: stored.name,
+            SPEC_KEY: identity.blank.body["spec"] | {"mac": mac},
+            kinds.FIXED_KEY: [str(ipset.ip(address)) for address in slot.addresses],
+        }
+        answer = replace(
+            assigned,
+            mac=mac if request.takes_mac else None,
+            shared=True,
+            role=AddressRole.STANDBY,
+            forwarding=slot.forwarding,
+            state=assigned.state | state,
+        )
+        with self._lock:  # Another claim may have come first.
+            if self.is_further_link(request, identity):
+                raise busy
+            self._check_parent(request, identity)
+            self._roles.add(request.lease.id, answer, request.pod_uid)
+        return answer
+
+    def _is_rolling_update(self, stored: Reservation, holder: Holder, pod: JsonObject) -> bool:
+        if not _standby_rules.is_of_deployment(pod):
+            return False
+        old = find_pod(self._cluster, stored.namespace, holder.pod)
+        return old is not None and old["metadata"]["uid"] == holder.pod_uid and _standby_rules.is_replaced_by(old, pod)
+
+
+def _is_movable(identity: Identity, pool: Pool) -> bool:
+    """Return whether these are fixed addresses for which all pods of their item compete. A guest migrates instead."""
+    items = (item for item in pool.fixed if not item.spec.stateful_set)
+    return not identity.instance and any(item.slots == (identity.fixed,) for item in items)
+
+
+def _obstacle(request: AssignAddresses, identity: Identity, pod: JsonObject) -> str:
+    """Return why the link cannot be a standby, or ""."""
+    assert identity.fixed is not None
+    parameters = request.allocation.parameters
+    if obstacle := _standby_rules.pod_obstacle(pod, identity.fixed) or request.muting_obstacle:
+        return obstacle
+    if not identity.is_only_fixed_link:
+        return "it has fixed addresses on several links"
+    if parameters.mac or parameters.requested_addresses:
+        return f"its link has the parameter {'mac' if parameters.mac else 'requestedAddresses'}"
+    return ""
+
+
+def _shares_parent(request: AssignAddresses) -> bool:
+    """Return whether the link has its parent's MAC, so that the parent tells its links apart by their addresses."""
+    return not request.takes_mac and bool(request.allocation.device.depends_on)

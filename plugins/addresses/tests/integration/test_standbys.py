@@ -1,0 +1,102 @@
+"""Standbys for a fixed address on several nodes. The tests play core, which mutes a link before it reports that."""
+
+from dataclasses import replace
+
+import pytest
+
+from dragoman_addresses.pool import _failover
+from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
+from dragoman_hookspecs import AddressRole, ChooseRole, DeviceError
+
+from .test_fixed import create, end, host, item, schedule
+from .world import PODS, until
+
+ACTIVE, STANDBY = AddressRole.ACTIVE, AddressRole.STANDBY
+
+
+def request_of(world, name, node, revision, deployment="hub"):
+    owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": f"{deployment}-{revision}", "uid": revision}
+    (request,) = schedule(world, name, node, {"app": "hub", "pod-template-hash": revision}, owner=owner)
+    return request
+
+
+class Pod:
+    def __init__(self, world, agent, name, node, revision):
+        self.agent = agent
+        self.request = request_of(world, name, node, revision)
+        self.lease = agent.assign(self.request)
+
+    def wanted(self, role=STANDBY):
+        """Report a working link with this role, and return the provider's answer."""
+        lease = replace(self.lease, assigned=replace(self.lease.assigned, role=role))
+        request = ChooseRole(lease=lease, pod_name=self.request.pod_name, pod_uid=self.request.pod_uid, link_works=True)
+        return self.agent.call("choose_role", request)
+
+
+def reservation(world):
+    (body,) = world.api.list(RESERVATIONS)
+    return Reservation(body)
+
+
+def test_one_of_several_standbys_takes_over_and_none_is_a_holder_before(world):
+    create(world, item(50))
+    old = Pod(world, world.agent("a"), "old", "a", "aaa")
+    standbys = [Pod(world, world.agent(node), f"new-{node}", node, "bbb") for node in "bc"]
+    until(lambda: [pod.wanted() for pod in standbys] == [STANDBY, STANDBY], "both stand by")
+    assert [host(pod.lease) for pod in standbys] == [50, 50]
+    assert len({pod.lease.assigned.mac for pod in (old, *standbys)}) == 3
+    assert [holder.pod for holder in reservation(world).holders] == ["old"]
+
+    end(world, old.agent, old.lease)
+    until(lambda: ACTIVE in [pod.wanted() for pod in standbys], "one takes over")
+    (winner,) = (pod for pod in standbys if pod.wanted() is ACTIVE)
+    assert (reservation(world).mac, reservation(world).holders[0].lease) == (winner.lease.assigned.mac, winner.lease.id)
+
+
+def test_a_holder_releases_only_after_its_link_is_muted_and_leaves_no_pod_its_mac(world):
+    create(world, item(50))
+    old = Pod(world, world.agent("a"), "old", "a", "aaa")
+    _failover.with_successor(reservation(world), "another-pod").write(world.api)
+    until(lambda: old.wanted(ACTIVE) is STANDBY, "the holder is to be muted")
+    assert reservation(world).holders
+
+    until(lambda: old.wanted(STANDBY) and not reservation(world).holders, "it is released")
+    assert reservation(world).mac != old.lease.assigned.mac
+
+
+@pytest.mark.parametrize(
+    ("revision", "deployment", "is_terminating"), [("aaa", "hub", False), ("bbb", "other", False), ("bbb", "hub", True)]
+)
+def test_any_pod_but_that_of_a_rolling_update_waits(world, revision, deployment, is_terminating):
+    create(world, item(50))
+    Pod(world, world.agent("a"), "old", "a", "aaa")
+    if is_terminating:
+        body = world.api.get(f"{PODS}/old")
+        world.api.update(f"{PODS}/old", body | {"metadata": body["metadata"] | {"finalizers": ["example.com/keep"]}})
+        world.api.delete(f"{PODS}/old")
+    with pytest.raises(DeviceError, match=r"in use by pod old on node a") as error:
+        world.agent("b").assign(request_of(world, "new", "b", revision, deployment))
+    assert "stand by" not in str(error.value)
+
+
+def test_a_link_that_cannot_be_muted_waits_and_is_told_why(world):
+    create(world, item(50))
+    Pod(world, world.agent("a"), "old", "a", "aaa")
+    request = replace(request_of(world, "new", "b", "bbb"), muting_obstacle="its link uses DHCP")
+    with pytest.raises(DeviceError, match="it cannot stand by, because its link uses DHCP"):
+        world.agent("b").assign(request)
+
+
+def test_an_ipvlan_parent_has_the_address_only_once(world):
+    def assign(agent, name, node, revision):
+        request = request_of(world, name, node, revision)
+        device = replace(request.allocation.device, depends_on=("eth1",))
+        return agent.assign(replace(request, takes_mac=False, allocation=replace(request.allocation, device=device)))
+
+    create(world, item(50))
+    a, b = world.agent("a"), world.agent("b")
+    assign(a, "old", "a", "aaa")
+    assert assign(b, "new", "b", "bbb").assigned.role is STANDBY
+    for agent, node in ((a, "a"), (b, "b")):
+        with pytest.raises(DeviceError, match="cannot stand by, because another pod has the address on its link's"):
+            assign(agent, f"further-{node}", node, "bbb")
