@@ -21,6 +21,7 @@ __all__ = [
     "PODS",
     "RESOURCE_CLAIMS",
     "RESOURCE_SLICES",
+    "SERVICES",
     "SERVICE_CIDRS",
     "TAINT_RULES",
     "collection_paths",
@@ -37,6 +38,7 @@ NAMESPACES: Final = ObjectKind("v1", "Namespace", "namespaces")
 NODES: Final = ObjectKind("v1", "Node", "nodes")
 EVENTS: Final = ObjectKind("v1", "Event", "events", namespaced=True)
 DAEMON_SETS: Final = ObjectKind("apps/v1", "DaemonSet", "daemonsets", namespaced=True)
+SERVICES: Final = ObjectKind("v1", "Service", "services", namespaced=True)
 SERVICE_CIDRS: Final = ObjectKind("networking.k8s.io/v1", "ServiceCIDR", "servicecidrs")
 
 RESOURCE_CLAIMS: Final = ObjectKind(_DRA, "ResourceClaim", "resourceclaims", namespaced=True)

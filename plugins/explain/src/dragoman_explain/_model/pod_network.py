@@ -65,6 +65,8 @@ class Link:
     """The parameter ``dhcpDefaultRoute`` in lower case, such as ``preferred`` or ``fallback``."""
     keeps_cluster_routes: bool = False
     """Whether the cluster's own ranges stay on the cluster's link when the default route moves."""
+    cluster_networks: Sequence[str] = ()
+    """The parameter ``clusterNetworks``: further ranges that count as the cluster's."""
     mode: str = ""
     """The device's attribute ``mode``, such as macvlan's ``bridge``."""
     hides_node: bool = False

@@ -21,7 +21,7 @@ from dragoman_explain._running.outages import outages_of
 from dragoman_explain._waiting.start_failures import is_failure
 from dragoman_hookspecs import JsonObject, values
 from dragoman_kit.claims import ReportedDevice, joined_requests, reported_devices
-from dragoman_kit.json_access import object_at, text_at
+from dragoman_kit.json_access import list_at, object_at, text_at
 from dragoman_kit.pools import kinds
 
 HEALTHY, UNHEALTHY, UNKNOWN = "healthy", "unhealthy", "unknown"
@@ -134,6 +134,7 @@ def _with_own_data(link: Link, device: ReportedDevice, of_claim: Sequence[Report
         removes_default_route=_is_true(parameters.get("removeDefaultRoute")),
         dhcp_default_route=str(parameters.get("dhcpDefaultRoute") or "").lower(),
         keeps_cluster_routes=_is_true(parameters.get("keepClusterRoutes")),
+        cluster_networks=[str(network) for network in list_at(parameters, "clusterNetworks")],
     )
 
 

@@ -18,7 +18,7 @@ from dragoman_explain._model.pods import PodDetails
 from dragoman_explain._model.report import Report, State
 from dragoman_explain._outdated import findings as outdated
 from dragoman_explain._outdated.survey import Survey
-from dragoman_explain._running import routing
+from dragoman_explain._running import load_balancers, routing
 from dragoman_explain._running.agent_report import AgentReport, node_findings
 from dragoman_explain._running.crash_backoff import with_crash_backoff
 from dragoman_explain._running.links import HEALTHY, UNHEALTHY, UNKNOWN, links_of
@@ -119,8 +119,10 @@ def _running(cluster: ClusterState, report: Report, objects: Nearby, driver: str
     if any(link.manager for link in links):
         notes += objects.omissions(report.key.namespace)
 
+    is_live = not cluster.store.from_files
+    facts = [*load_balancers.unreachable(objects, pod, links, report.bound_to, is_live=is_live), *report.facts]
     distinct = {cause.text: cause for cause in causes}
-    report = _with_headline(replace(report, notes=notes, causes=list(distinct.values())), pod)
+    report = _with_headline(replace(report, notes=notes, facts=facts, causes=list(distinct.values())), pod)
 
     # While a link is still missing, neither waiting for the back-off nor a new pod helps.
     own_links = [link for link in links if link.manager]
