@@ -57,6 +57,12 @@ def claim(pod, address, *, pool="", network="", parent="eth1", attached=True, al
     }
 
 
+def with_role(body, role):
+    """Return a claim from ``claim`` whose pool's address has that role."""
+    body["status"]["devices"][0]["data"]["addresses"]["role"] = role
+    return body
+
+
 def with_service_addresses(pool, *spans):
     """Return the pool as the controller of Networks marks it, if LoadBalancer Services have these addresses."""
     return with_record(pool, PoolRecord(service_addresses=ipset.IpSet(map(ipset.parse, spans))))

@@ -56,6 +56,20 @@ def test_an_address_that_two_pods_report_belongs_to_the_one_that_is_not_terminat
     assert found["targetRef"]["name"] == "db-0"
 
 
+@pytest.mark.parametrize(
+    ("other", "role"), [(pod("db-1"), "standby"), (pod("db-1"), "unconfirmed"), (pod("db-1", ready=False), "active")]
+)
+def test_a_fixed_address_belongs_to_the_pod_that_answers_and_not_to_a_standby_or_one_on_a_dead_node(other, role):
+    claims = [claim(each, V4, assigned={"addresses": [V4], "role": has}) for each, has in ((DB, "active"), (other, role))]
+    (found,) = endpoints(planned(service(), [DB, other], claims)).values()
+    assert (found["targetRef"]["name"], found["conditions"]["ready"]) == ("db-0", True)
+
+
+def test_a_standby_alone_is_not_published_and_causes_no_warning():
+    result = planned(service(), [DB], [claim(DB, V4, assigned={"addresses": [V4], "role": "standby"})])
+    assert (endpoints(result), result.notices) == ({}, ())
+
+
 def test_the_network_is_reported_as_not_found_only_if_ready_pods_have_others_and_none_has_it():
     def notices(*pods_and_classes):
         claims = [claim(each, V4, device_class=name) for each, name in pods_and_classes]

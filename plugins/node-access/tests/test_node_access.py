@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from dragoman_hookspecs import AttachLink, CheckLink, DeviceError, Parameters
+from dragoman_hookspecs import AddressRole, AssignedAddresses, AttachLink, CheckLink, DeviceError, Parameters
 from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink, add_address, address_entry
 from dragoman_node_access import plugin
@@ -193,6 +193,23 @@ class TestNodeAccess(LinkPluginContract):
         ip("address add 192.0.2.50/32 dev wire", place=far)
         repair(bench, link)
         assert exchange(link, far, "192.0.2.50") == POD[0]
+
+    def test_the_node_reaches_whichever_pod_answers_for_an_address(self, bench, link, far):
+        def as_role(link, role):
+            return replace(link, record=replace(link.record, addresses=AssignedAddresses(role=role)))
+
+        holder_elsewhere = f"{POD[0]}/24 dev wire"
+        ip(f"address add {holder_elsewhere}", place=far)
+        link = bench.attach(as_role(link, AddressRole.STANDBY))
+        assert (exchange(None, far, POD[0]), bench.verify(link)) == (NODE[0], [""])
+
+        ip(f"address delete {holder_elsewhere}", place=far)
+        repair(bench, link := as_role(link, AddressRole.ACTIVE))
+        assert_connected(link, POD[:1], NODE[:1])
+
+        ip(f"address add {holder_elsewhere}", place=far)
+        repair(bench, as_role(link, AddressRole.STANDBY))
+        assert exchange(None, far, POD[0]) == NODE[0]
 
     def test_it_follows_a_new_lease(self, bench, link, far):
         link = bench.attach(link)

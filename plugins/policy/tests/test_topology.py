@@ -58,6 +58,20 @@ def test_an_address_loses_its_access_once_another_pod_has_it_although_the_old_st
     assert members(topology) == ["192.0.2.1"]
 
 
+def test_a_standby_neither_lends_nor_costs_access_while_another_pod_answers():
+    def peers(*apps_and_roles):
+        topology = Topology()
+        for number, (app, role) in enumerate(apps_and_roles):
+            put(topology, pod(f"p{number}", app), "192.0.2.1/24", addresses={"role": role})
+        return members(topology)
+
+    assert peers(("web", "active"), ("batch", "standby")) == ["192.0.2.1"]
+    assert peers(("batch", "active"), ("web", "standby")) == []
+    # In the middle of a takeover.
+    assert peers(("web", "standby"), ("web", "standby")) == ["192.0.2.1"]
+    assert peers(("web", "standby"), ("batch", "standby")) == []
+
+
 def test_a_pod_of_multus_counts_by_its_annotation_but_cannot_speak_for_a_claims_address():
     topology = Topology()
     put(topology, pod("web", "web"), "192.0.2.1/24")

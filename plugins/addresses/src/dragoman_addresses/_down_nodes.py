@@ -144,4 +144,4 @@ def _nodes_with(objects: ObjectReader, addresses: IpSet) -> Iterator[str]:
         yield from (block.node for block in map(block_record, blocks) if addresses.within(block.network))
         return
     for claim in objects.list(RESOURCE_CLAIMS) or ():
-        yield from (usage.node for usage in usages(claim) if usage.address in addresses)
+        yield from (usage.node for usage in usages(claim) if usage.address in addresses and not usage.standby)

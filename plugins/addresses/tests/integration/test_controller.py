@@ -14,7 +14,7 @@ from dragoman_addresses.settings import ControllerSettings
 from dragoman_addresses.spec import API_VERSION
 from dragoman_hookspecs import Context, RunController
 from dragoman_testkit.sandbox.apiserver import ApiServer
-from tests.objects.addresses import address_pool, claim, node_object
+from tests.objects.addresses import address_pool, claim, node_object, with_role
 
 
 @pytest.mark.parametrize("status", [422, 500])
@@ -134,6 +134,47 @@ async def test_a_nodes_address_is_reserved_and_a_pod_that_has_it_is_reported_unt
                 await server.until(lambda: status()["used"] == 0)
                 while await problems.get():
                     pass
+        finally:
+            request.stopped.set()
+            await running
+
+
+async def test_a_standby_and_the_pod_that_a_failover_left_on_a_dead_node_are_counted_but_no_duplicates(tmp_path):
+    problems, metrics, loop = asyncio.Queue(), [], asyncio.get_running_loop()
+    context = Context(
+        node_name="",
+        driver_name="net.dragoman.dev",
+        state_dir=tmp_path,
+        cdi_dir=tmp_path,
+        report_problems=lambda found: loop.call_soon_threadsafe(problems.put_nowait, list(found)),
+    )
+    links = [
+        ("dns-a", 1, "a", "active"),
+        ("dns-b", 1, "b", "standby"),
+        ("moved", 2, "a", "active"),
+        ("left", 2, "dead", "active"),
+        ("twin-a", 3, "a", "active"),
+        ("twin-b", 3, "b", "active"),
+    ]
+    async with ApiServer() as server, KubeClient(Access(server=server.url), timeout=60) as client:
+        server.create(address_pool("lan", "192.0.2.0/29"))
+        dead = node_object("dead", "Unknown")
+        server.update_status(server.create(dead) | {"status": dead["status"]})
+        spec = {"devices": {"requests": [{"name": "net", "exactly": {"deviceClassName": "any"}}]}}
+        for pod, host, node, role in links:
+            body = with_role(claim(pod, f"192.0.2.{host}/29", pool="lan", node=node), role)
+            server.update_status(server.create(body | {"spec": spec}) | {"status": body["status"]})
+        cluster = KubeCluster(client, SystemClock(), loop, manager="tests")
+        request = RunController(cluster=cluster, stopped=threading.Event(), metrics=metrics.append)
+        controller = AddressController(context, ControllerSettings())
+        running = asyncio.create_task(asyncio.to_thread(controller.run_controller, request))
+        try:
+            async with asyncio.timeout(60):
+                while not (found := await problems.get()):
+                    pass
+            assert ["192.0.2.3 is used by" in each.message for each in found] == [True]
+            for role, count in (("active", 1), ("standby", 1), ("unconfirmed", 0)):
+                assert f'dragoman_fixed_address_pods{{address="192.0.2.1",pool="lan",role="{role}"}} {count}' in metrics[0]()
         finally:
             request.stopped.set()
             await running

@@ -64,7 +64,8 @@ def read_links(claim: JsonObject, driver: str) -> tuple[Link, ...] | None:
 
 
 def _links(claim: JsonObject, device: ReportedDevice) -> list[Link]:
-    addresses, refused = _vetted(device)
+    # A standby has the address of the pod that answers, and would replace that pod's endpoint.
+    addresses, refused = ((), ()) if device.status.is_muted else _vetted(device)
     # A vfio device is attached to no pod: every pod of the claim can open it.
     pods = [device.pod_uid] if device.pod_uid else [str(pod["uid"]) for pod in claim["status"]["reservedFor"]]
     return [

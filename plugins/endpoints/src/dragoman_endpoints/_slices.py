@@ -72,8 +72,9 @@ def plan(
     # A slice has one IP family and one set of ports, and a named port can differ between pods.
     # So group the endpoints by family and by ports (as JSON text, to be a key), and within a group by address.
     groups: defaultdict[tuple[str, str], dict[str, JsonObject]] = defaultdict(dict)
-    # Terminating pods come first, so that a pod which has taken over an address overwrites their endpoint.
-    for pod, link in sorted(members, key=lambda member: (not member[0].terminating, member[0].name)):
+    # Terminating and unready pods come first, so that a pod which has taken over an address overwrites their endpoint.
+    # A pod on a dead node goes on reporting the address.
+    for pod, link in sorted(members, key=lambda member: (not member[0].terminating, member[0].ready, member[0].name)):
         ports = json.dumps(list(_ports(service, pod)))
         is_serving = pod.ready and not link.is_lost and link.device not in dead_devices(pod.node)
         for address in link.addresses:

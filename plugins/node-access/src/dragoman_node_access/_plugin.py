@@ -69,6 +69,9 @@ class _Host:
 
     def access(self, link: Attachment) -> Access:
         """Return what a pod's link on this parent needs."""
+        assigned = link.record.addresses
+        if assigned and assigned.is_muted:
+            return Access()  # A route to a standby would keep the node from the pod that answers for the address.
         over = self.node_link.index if self.node_link else None
         return self.parent.access(_addresses(link), self.routes, over=over, metric=_metric(link))
 

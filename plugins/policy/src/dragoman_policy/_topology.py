@@ -224,7 +224,9 @@ class Topology:
         candidates = self._endpoints_with([("address", address)])
         holders = [endpoint for endpoint in candidates if address in endpoint.addresses and is_there(endpoint)]
         if assigned := [holder for holder in holders if holder.is_assigned(address)]:
-            return assigned
+            # A standby must not cost the answering pod its access. While no pod answers, the standbys count, so that
+            # the peers' rules need not change at a takeover.
+            return [holder for holder in assigned if holder.device and not holder.device.is_muted] or assigned
         if autoconfigured := [holder for holder in holders if holder.device]:
             return autoconfigured
         return holders  # all have it only from Multus's annotation

@@ -26,7 +26,7 @@ from dragoman_addresses.controller._wiring import Wiring
 from dragoman_addresses.controller.claims import Usage
 from dragoman_addresses.pool._reservations import MACHINE_INSTANCE, SPEC_KEY, STATE_KEY
 from dragoman_addresses.spec import Pool
-from dragoman_hookspecs import Problem
+from dragoman_hookspecs import AddressRole, Problem
 from dragoman_kit.json_access import text_at
 from dragoman_kit.nodes import NodeState
 from dragoman_kit.pools import ipset
@@ -66,6 +66,16 @@ class Duplicate:
             return False
         # The integers of one IP address differ only if they encode different networks.
         return usage.pool != other.pool and usage.address != other.address
+
+    def is_left_by_failover(self, down: DownNode) -> bool:
+        """Return whether a standby has taken the address over from a pod whose node is down, and so reports nothing.
+
+        The standby was unmuted only after its probe had shown that the other pod no longer answers.
+        """
+        if isinstance(self.other, str) or (self.usage.pool, self.usage.address) != (self.other.pool, self.other.address):
+            return False
+        pairs = itertools.permutations((self.usage, self.other))
+        return any(new.role is AddressRole.ACTIVE and down(old.node) for new, old in pairs)
 
     def for_pod(self, down: DownNode = lambda _: None) -> str:
         """Return the text of the pod's event. It is readable in the pod's namespace, so it names no other tenant."""

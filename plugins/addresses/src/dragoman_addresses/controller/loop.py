@@ -21,6 +21,7 @@ lazy from dragoman_addresses.controller._ipam_claims import IpamClaims
 lazy from dragoman_addresses.controller._last_uses import LastUses
 lazy from dragoman_addresses.controller._outside_pool import OutsidePool
 lazy from dragoman_addresses.controller._restored import RestoredObjects
+lazy from dragoman_addresses.controller._role_counts import RoleCounts
 lazy from dragoman_addresses.controller._segments import Segments
 lazy from dragoman_addresses.controller._stable import Reservations
 lazy from dragoman_addresses.controller._watches import Watches
@@ -55,7 +56,8 @@ class AddressController:
         ipam_claims = IpamClaims(controllers.RepairLimiter(cluster), self._context, watches)
         entries = KeptEntries(cluster, self._context_of(KeptEntries), watches)
 
-        request.metrics(lambda: "".join(generate_latest(part).decode() for part in (accounting, duplicates)))
+        collectors = (accounting, duplicates, RoleCounts(watches))
+        request.metrics(lambda: "".join(generate_latest(part).decode() for part in collectors))
         queues: list[controllers.WorkQueue[Any]] = [*accounting.queues, *duplicates.queues, *restored.queues]
         queues += (*reservations.queues, *dead_nodes.queues, *ipam_claims.queues, *entries.queues)
         queues += (last_uses.queue, fixed_uses.queue, outside_pool.queue)

@@ -104,7 +104,10 @@ def _pods(request: ExplainNetwork, name: str) -> Iterator[Section]:
         for device in devices:
             pod = pods.get(device.pod_uid) or next(iter(pods.values()), "")
             place = {"namespace": namespace, "pod": pod, "node": nodes.get(device.name, "")}
-            rows.append(place | {"interface": device.interface, "addresses": list(device.ips)})
+            role = {"role": str(device.status.role or "")}
+            rows.append(place | {"interface": device.interface, "addresses": list(device.ips)} | role)
+    if not any(row["role"] for row in rows):  # Only fixed addresses that can move between pods have one.
+        rows = [{key: value for key, value in row.items() if key != "role"} for row in rows]
 
     count = len({(row["namespace"], row["pod"]) for row in rows})
     summary = f"{count} with a link, and {len(waiting)} without" if waiting else str(count or "none")
