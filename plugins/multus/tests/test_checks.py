@@ -200,6 +200,15 @@ def test_one_static_address_for_several_replicas_gets_a_warning(config, entry, k
     assert ["same static address 192.0.2.5" in each for each in check(definition(config), workload)] == [True] * count
 
 
+@pytest.mark.parametrize(("strategy", "count"), [("RollingUpdate", 1), ("Recreate", 0)])
+def test_an_update_whose_new_pod_waits_for_the_requested_address_gets_a_warning(strategy, count):
+    config = {"ipam": {"type": "host-local", "subnet": "192.0.2.0/24"}, "capabilities": {"ips": True}}
+    pods = template(json.dumps([{"name": "blue", "ips": ["192.0.2.5"]}]))
+    workload = manifest("Deployment", spec={"strategy": {"type": strategy}, "template": pods})
+    found = check(definition(config), workload)
+    assert sum("waits for the requested address 192.0.2.5" in each for each in found) == count
+
+
 @pytest.mark.parametrize(("networks", "link", "count"), [("", "net1", 1), ("", "eth0", 0), ("blue", "net1", 0)])
 def test_a_sysctl_that_the_runtime_writes_before_the_link_of_a_claim_exists_is_a_warning(networks, link, count):
     context = {"sysctls": [{"name": f"net.ipv4.conf.{link}.rp_filter", "value": "0"}]}

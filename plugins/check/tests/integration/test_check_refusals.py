@@ -138,6 +138,29 @@ def test_recreate_is_advised_only_if_it_makes_a_mac_unique(of_pod, replicas, str
     assert_warning([device_class(entry(mac=MAC)), template(), deployment(of_pod, replicas, strategy)], words)
 
 
+IOT = {"type": "macvlan", "parent": "eth1", "ranges": ["192.0.2.200-192.0.2.250/24"]}
+STATIC, REQUESTED = {"addresses": ["192.0.2.50/24"]}, {"requestedAddresses": ["192.0.2.210"]}
+
+
+@pytest.mark.parametrize(
+    ("network", "parameters", "strategy", "words"),
+    [
+        ({}, STATIC, "RollingUpdate", "waits for the static address 192.0.2.50"),
+        ({}, REQUESTED, "RollingUpdate", "waits for the requested address 192.0.2.210"),
+        ({}, STATIC, "Recreate", ""),
+        ({"parameters": {"detectConflicts": False}}, STATIC, "RollingUpdate", ""),
+        (None, STATIC, "RollingUpdate", ""),
+        (None, STATIC | {"detectConflicts": True}, "RollingUpdate", "type to Recreate"),
+    ],
+)
+def test_an_update_is_named_if_its_new_pod_waits_for_the_old_ones_address(network, parameters, strategy, words):
+    source = device_class()
+    if network is not None:
+        spec = IOT | network | {"allowed": {"addresses": {}, "requestedAddresses": {}}}
+        source = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "Network", "metadata": {"name": "net"}, "spec": spec}
+    assert_warning([source, template(entry(**parameters)), deployment(pod("a"), 1, strategy)], words)
+
+
 def test_a_template_in_another_namespace_is_not_blamed_on_its_class():
     objects = [device_class(), in_namespace("db", template(name="net")), in_namespace("web", pod("net"))]
     assert_warning(objects, "of namespace web, but among those of db")

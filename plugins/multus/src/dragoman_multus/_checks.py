@@ -291,8 +291,11 @@ class _Checker:
 
 
 def _repeated_address(template: PodTemplate, attachment: Attachment, network: Network | None) -> str:
-    """Return the warning for a static address that all replicas get, or ""."""
+    """Return the warning for an address that all replicas get, or the old and the new pod of an update, or ""."""
     addresses = list(attachment.ips)
+    is_requested = bool(addresses) and network is not None and network.ipam.takes_requests
+    if is_requested and template.keeps_old and template.count and not template.has_replicas:
+        return template.stalled_rollout(f"the requested address {addresses[0]} on {attachment.network}")
     if network:
         # A DaemonSet on a bridge is exempt: it has one pod per node, and the bridge's network may end at that node.
         is_alone = network.link.plugin == "bridge" and template.per_node

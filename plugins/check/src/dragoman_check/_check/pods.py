@@ -23,10 +23,12 @@ from dragoman_allocator.objects.pods import PodSpec
 from dragoman_allocator.validation.manifests import completed, pod_problems
 from dragoman_check._check import device_nodes, resource_limits
 from dragoman_check._check.results import Results
-from dragoman_hookspecs import ConfigWarning, Fault
+from dragoman_hookspecs import ConfigWarning, Fault, values
 from dragoman_kit import link_names
 from dragoman_kit.commands.manifests import Manifest
 from dragoman_kit.commands.workloads import PodTemplate
+from dragoman_kit.allocated_networks import network_of
+from dragoman_kit.entries import ATTRIBUTE as ENTRY_ATTRIBUTE
 from dragoman_kit.json_access import objects_at, text_at
 
 _LINK_KEYS: Final = COMMON_KEYS - {"vlan", "mac"}
@@ -113,8 +115,9 @@ def check(
                 results.note(place, f"hostNetwork: {text}")
 
         faults += _hidden_links(ours, handlers.get(text_at(pod, "spec", "runtimeClassName"), ""))
-        if template.has_replicas:
-            faults += _repeated_addresses(keys, claims, one_per_node=template.per_node)
+        one_per_node = template.per_node
+        repeated = list(_repeated_addresses(keys, claims, one_per_node=one_per_node)) if template.has_replicas else []
+        faults += repeated or _stalled_rollout(keys, claims, template)
         faults += _fixed_macs(keys, claims, template)
         results.add(place, map(template.finding, faults), template.spec_path)
 
@@ -211,6 +214,26 @@ def _repeated_addresses(keys: Mapping[str, Key], claims: Mapping[Key, Claim], *,
             # A provider gives an address to one pod only, whatever its link.
             if requested := request.values.get("requestedAddresses"):
                 yield _repeated(name, "requestedAddresses", requested[0])
+
+
+def _stalled_rollout(keys: Mapping[str, Key], claims: Mapping[Key, Claim], template: PodTemplate) -> Iterator[Fault]:
+    """Yield a warning for each address for which the new pod of an update would wait while the old one waits for it."""
+    if not (template.keeps_old and template.count):
+        return
+    for key in keys.values():
+        for request in claims[key].ours if key.kind == "ResourceClaimTemplate" else ():
+            static = _clashing_addresses(request, one_per_node=False) if _probes(request) else ()
+            if awaited := static or request.values.get("requestedAddresses"):
+                what = f"the {'static' if static else 'requested'} address {awaited[0]} of {request.title}"
+                yield ConfigWarning("resourceClaims", template.stalled_rollout(what))
+
+
+def _probes(request: Request) -> bool:
+    """Return whether the request's pod waits while another has its static address. On a Network that is the default."""
+    if (written := request.values.get("detectConflicts")) is not None:
+        return values.BOOLEAN.normalise(written) is True
+    entries = request.selection.required(ENTRY_ATTRIBUTE)
+    return any(network_of(request.device_class, None, entry=entry) for entry in entries)
 
 
 def _fixed_macs(keys: Mapping[str, Key], claims: Mapping[Key, Claim], template: PodTemplate) -> Iterator[Fault]:
