@@ -60,7 +60,9 @@ def test_an_address_that_two_pods_report_belongs_to_the_one_that_is_not_terminat
     ("other", "role"), [(pod("db-1"), "standby"), (pod("db-1"), "unconfirmed"), (pod("db-1", ready=False), "active")]
 )
 def test_a_fixed_address_belongs_to_the_pod_that_answers_and_not_to_a_standby_or_one_on_a_dead_node(other, role):
-    claims = [claim(each, V4, assigned={"addresses": [V4], "role": has}) for each, has in ((DB, "active"), (other, role))]
+    claims = [
+        claim(each, V4, assigned={"addresses": [V4], "role": has}) for each, has in ((DB, "active"), (other, role))
+    ]
     (found,) = endpoints(planned(service(), [DB, other], claims)).values()
     assert (found["targetRef"]["name"], found["conditions"]["ready"]) == ("db-0", True)
 

@@ -202,7 +202,7 @@ def test_one_static_address_for_several_replicas_gets_a_warning(config, entry, k
 
 @pytest.mark.parametrize(("strategy", "count"), [("RollingUpdate", 1), ("Recreate", 0)])
 def test_an_update_whose_new_pod_waits_for_the_requested_address_gets_a_warning(strategy, count):
-    config = {"ipam": {"type": "host-local", "subnet": "192.0.2.0/24"}, "capabilities": {"ips": True}}
+    config = ipam("host-local", subnet=SUBNET)
     pods = template(json.dumps([{"name": "blue", "ips": ["192.0.2.5"]}]))
     workload = manifest("Deployment", spec={"strategy": {"type": strategy}, "template": pods})
     found = check(definition(config), workload)

@@ -174,7 +174,10 @@ async def test_a_standby_and_the_pod_that_a_failover_left_on_a_dead_node_are_cou
                     pass
             assert ["192.0.2.3 is used by" in each.message for each in found] == [True]
             for role, count in (("active", 1), ("standby", 1), ("unconfirmed", 0)):
-                assert f'dragoman_fixed_address_pods{{address="192.0.2.1",pool="lan",role="{role}"}} {count}' in metrics[0]()
+                assert (
+                    f'dragoman_fixed_address_pods{{address="192.0.2.1",pool="lan",role="{role}"}} {count}'
+                    in metrics[0]()
+                )
         finally:
             request.stopped.set()
             await running

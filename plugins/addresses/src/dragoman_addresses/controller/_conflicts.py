@@ -72,7 +72,10 @@ class Duplicate:
 
         The standby was unmuted only after its probe had shown that the other pod no longer answers.
         """
-        if isinstance(self.other, str) or (self.usage.pool, self.usage.address) != (self.other.pool, self.other.address):
+        if isinstance(self.other, str) or (self.usage.pool, self.usage.address) != (
+            self.other.pool,
+            self.other.address,
+        ):
             return False
         pairs = itertools.permutations((self.usage, self.other))
         return any(new.role is AddressRole.ACTIVE and down(old.node) for new, old in pairs)

@@ -25,9 +25,9 @@ from dragoman_check._check import device_nodes, resource_limits
 from dragoman_check._check.results import Results
 from dragoman_hookspecs import ConfigWarning, Fault, values
 from dragoman_kit import link_names
+from dragoman_kit.allocated_networks import network_of
 from dragoman_kit.commands.manifests import Manifest
 from dragoman_kit.commands.workloads import PodTemplate
-from dragoman_kit.allocated_networks import network_of
 from dragoman_kit.entries import ATTRIBUTE as ENTRY_ATTRIBUTE
 from dragoman_kit.json_access import objects_at, text_at
 
