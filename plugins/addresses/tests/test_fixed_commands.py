@@ -12,9 +12,10 @@ from dragoman_addresses._command import command
 from dragoman_addresses._explainer import explain_holders
 from dragoman_addresses._preview import preview
 from dragoman_addresses.spec import read_pool, read_pools
-from dragoman_hookspecs import ExplainSubject, InvalidConfig, PreviewChange
+from dragoman_hookspecs import Cause, ExplainSubject, InvalidConfig, PreviewChange
+from dragoman_kit.annotations import PoolRecord, with_record
 from dragoman_kit.pools import ipset
-from tests.objects.addresses import address_pool, claim, node_object
+from tests.objects.addresses import address_pool, claim, node_object, with_role
 
 RANGE = {"cidr": "192.0.2.0/24", "start": "192.0.2.200", "end": "192.0.2.250"}
 HUB = {"namespace": "default", "podLabels": {"app": "hub"}, "addresses": ["192.0.2.50"]}
@@ -83,8 +84,12 @@ def test_fixed_addresses_count_in_overlaps_and_a_pool_that_may_overlap_skips_the
     assert [shared.assigns(ipset.number(f"192.0.2.{host}")) for host in (50, 51)] == [False, True]
 
 
-def workload(kind="Deployment", **spec):
-    container = {"resources": {"limits": {"deviceclass.resource.kubernetes.io/lan": 1}}}
+NET_ADMIN = {"securityContext": {"capabilities": {"add": ["NET_ADMIN"]}}}
+
+
+def workload(kind="Deployment", *, container=None, networks=("lan",), **spec):
+    limits = {f"deviceclass.resource.kubernetes.io/{name}": 1 for name in networks}
+    container = {"name": "app", "resources": {"limits": limits}} | (container or {})
     template = {"metadata": {"labels": {"app": "hub"}}, "spec": {"containers": [container]}}
     return {"apiVersion": "apps/v1", "kind": kind, "metadata": {"name": "hub"}, "spec": {"template": template, **spec}}
 
@@ -96,19 +101,20 @@ def rolling(**values):
 @pytest.mark.parametrize(
     ("last", "body", "words"),
     [
-        (50, workload(), "could never finish"),
+        (50, workload(), ""),
+        (50, workload(container=NET_ADMIN), "could never finish"),
         (52, workload(replicas=3), "could never finish"),
         (53, workload(replicas=4, strategy=rolling(maxUnavailable=0)), "could never finish"),
         (50, workload(replicas=2, strategy={"type": "Recreate"}), "only 1 of the 2 replicas"),
         (50, workload("DaemonSet"), "the others wait"),
         (50, workload("DaemonSet", updateStrategy=rolling(maxSurge=1)), "could never finish"),
-        (50, workload(strategy={"type": "Recreate"}), ""),
-        (50, workload(strategy=rolling(maxSurge=0)), ""),
-        (50, workload(strategy=rolling(maxUnavailable=1)), ""),
+        (50, workload(container=NET_ADMIN, strategy={"type": "Recreate"}), ""),
+        (50, workload(container=NET_ADMIN, strategy=rolling(maxSurge=0)), ""),
+        (50, workload(container=NET_ADMIN, strategy=rolling(maxUnavailable=1)), ""),
         (51, workload(), ""),
         (53, workload(replicas=4), ""),
         (50, workload("StatefulSet"), ""),
-        (50, workload() | {"metadata": {"name": "hub", "namespace": "other"}}, ""),
+        (50, workload(container=NET_ADMIN) | {"metadata": {"name": "hub", "namespace": "other"}}, ""),
     ],
 )
 def test_a_rollout_is_named_if_it_could_never_finish(last, body, words):
@@ -118,6 +124,57 @@ def test_a_rollout_is_named_if_it_could_never_finish(last, body, words):
 
     messages = [fault.message for fault in _fixed_checks.stalls(body, sources, {"lan": pool})]
     assert [words in message for message in messages] == ([True] if words else [])
+
+
+def lan_class(name="lan", manager="macvlan", **parameters):
+    selectors = [{"cel": {"expression": f'device.attributes["net.dragoman.dev"].deviceManager == "{manager}"'}}]
+    config = [{"opaque": {"parameters": {"addressFrom": {"pool": name}, **parameters}}}]
+    return {"kind": "DeviceClass", "metadata": {"name": name}, "spec": {"selectors": selectors, "config": config}}
+
+
+def with_failover(pool):
+    return with_record(pool, PoolRecord(failover_seconds=3))
+
+
+VFIO_NETWORK = {"kind": "Network", "metadata": {"name": "lan"}, "spec": {"entry": {"driver": "vfio-pci"}}}
+APART = workload(replicas=2)
+APART["spec"]["template"]["spec"]["affinity"] = {
+    "podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [{"topologyKey": "kubernetes.io/hostname"}]}
+}
+
+
+@pytest.mark.parametrize(
+    ("pool", "objects", "body", "words"),
+    [
+        (lan(HUB | {"mac": MAC}), [lan_class()], workload(), ("mac", "Recreate")),
+        (lan(HUB), [lan_class()], workload(container=NET_ADMIN), ("NET_ADMIN", "Recreate")),
+        (lan(HUB), [lan_class(dhcp=True)], workload(), ("DHCP", "Recreate")),
+        (lan(HUB), [lan_class(driver="vfio-pci")], workload(), ("vfio", "Recreate")),
+        (lan(HUB), [lan_class(), VFIO_NETWORK], workload(), ("vfio", "Recreate")),
+        (lan(HUB), [lan_class(manager="ipvlan")], workload(), ("ipvlan", "podAntiAffinity", "Recreate")),
+        (lan(HUB), [lan_class(manager="ipvlan")], workload(strategy={"type": "Recreate"}), ()),
+        (lan(HUB), [lan_class()], workload(replicas=2), ("only 1 of the 2",)),
+        (with_failover(lan(HUB)), [lan_class()], workload(replicas=2), ()),
+        (with_failover(lan(HUB)), [lan_class()], workload("DaemonSet", updateStrategy=rolling(maxSurge=1)), ()),
+        (with_failover(lan(HUB)), [lan_class()], workload(replicas=2, container=NET_ADMIN), ("only 1", "NET_ADMIN")),
+        (with_failover(lan(HUB)), [lan_class(manager="ipvlan")], workload(replicas=2), ("podAntiAffinity",)),
+        (with_failover(lan(HUB)), [lan_class(manager="ipvlan")], APART, ()),
+    ],
+)
+def test_a_workload_is_named_only_if_its_further_pods_cannot_stand_by(pool, objects, body, words):
+    sources = _fixed_checks.Sources()
+    sources.add(objects)
+    messages = [fault.message for fault in _fixed_checks.stalls(body, sources, {"lan": read_pool(pool)})]
+    assert [all(word in message for word in words) for message in messages] == [True] * bool(words), messages
+
+
+def test_a_pod_with_fixed_addresses_on_two_links_cannot_stand_by():
+    sources = _fixed_checks.Sources()
+    sources.add([lan_class(), lan_class("wan")])
+    wan = address_pool("wan", "198.51.100.0/24", fixed=[HUB | {"addresses": ["198.51.100.50"]}])
+    pools = {"lan": read_pool(lan(HUB)), "wan": read_pool(wan)}
+    faults = _fixed_checks.stalls(workload(networks=pools), sources, pools)
+    assert ["several links" in fault.message for fault in faults] == [True, True]
 
 
 @pytest.mark.parametrize(("start", "replicas", "pods"), [(0, 3, []), (1, 1, []), (1, 2, ["db-2"]), (5, 1, ["db-5"])])
@@ -181,7 +238,7 @@ def test_an_item_with_the_same_pods_that_is_not_merged_gets_a_warning(further, w
 
 
 def test_a_diff_names_who_gains_loses_or_waits_for_an_address():
-    others = (LAN_CLASS, workload(), claim("web", "192.0.2.50/24", pool="lan"))
+    others = (LAN_CLASS, workload(container=NET_ADMIN), claim("web", "192.0.2.50/24", pool="lan"))
     before, after = Objects(lan(DB), *others), Objects(lan(HUB), *others)
     request = PreviewChange(
         driver="net.dragoman.dev",
@@ -229,6 +286,100 @@ def test_explain_names_the_pod_or_the_dead_node_that_has_the_address():
     waiting["status"]["devices"] = []
     assert explained(waiting, old, stuck=True) == "its fixed address 192.0.2.50 is in use by pod default/old on node b"
     assert "still has this pod's fixed address" in explained(waiting, old, node_object("b", "Unknown"), stuck=True)
+
+
+def deployed(name, revision, node="a", container=None, ready=False):
+    """Return a pod of the Deployment hub."""
+    owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": f"hub-{revision}", "controller": True}
+    labels = HUB["podLabels"] | {"pod-template-hash": revision}
+    metadata = {
+        "namespace": "default",
+        "name": name,
+        "uid": f"uid-{name}",
+        "labels": labels,
+        "ownerReferences": [owner],
+    }
+    spec = workload(container=container)["spec"]["template"]["spec"] | {"nodeName": node}
+    status = {"conditions": [{"type": "Ready", "status": str(ready)}]}
+    return {"kind": "Pod", "metadata": metadata, "spec": spec, "status": status}
+
+
+def causes(subject, own, *others, stuck=False):
+    objects = Objects(subject, own, *others)
+    request = ExplainSubject(
+        subject=subject,
+        claims=[own],
+        driver="net.dragoman.dev",
+        objects=objects,
+        stuck=stuck,
+        workload="Deployment hub",
+    )
+    answers = (*explain_holders(request), *_fixed_explainer.explain(request))
+    return [f"{each.text}; {each.advice}" for each in answers if isinstance(each, Cause)]
+
+
+def unprepared(name, **parameters):
+    body = claim(name, "192.0.2.50/24", pool="lan", **parameters)
+    body["status"]["devices"] = []
+    return body
+
+
+def has_hub(name, role=None, node="b"):
+    return with_role(claim(name, "192.0.2.50/24", pool="lan", node=node), role)
+
+
+@pytest.mark.parametrize(
+    ("new", "objects", "why"),
+    [
+        (deployed("new", "v2", container=NET_ADMIN), [lan(HUB), lan_class()], "NET_ADMIN"),
+        (deployed("new", "v2"), [lan(HUB | {"mac": MAC}), lan_class()], "mac"),
+        (deployed("new", "v2", node="b"), [lan(HUB), lan_class(manager="ipvlan")], "ipvlan"),
+    ],
+)
+def test_explain_names_the_old_pod_and_recreate_if_the_new_pod_cannot_stand_by(new, objects, why):
+    old = deployed("old", "v1", node="b")
+    (cause,) = causes(new, unprepared("new"), old, has_hub("old"), has_hub("zother", "standby"), *objects, stuck=True)
+    assert all(words in cause for words in ("pod default/old on node b", why, "strategy: Recreate")), cause
+
+
+def test_explain_does_not_advise_recreate_where_it_would_not_help():
+    def waiting(new, old):
+        return causes(new, unprepared("new"), old, has_hub("old"), lan(HUB), lan_class(), stuck=True)
+
+    assert waiting(deployed("new", "v2"), deployed("old", "v1")) == []
+
+    (of_replica,) = waiting(deployed("new", "v1"), deployed("old", "v1"))
+    terminating = deployed("old", "v1")
+    terminating["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
+    (of_successor,) = waiting(deployed("new", "v2", container=NET_ADMIN), terminating)
+    assert ["pod default/old" in each and "Recreate" not in each for each in (of_replica, of_successor)] == [True] * 2
+
+
+def test_explain_names_the_old_pod_and_recreate_for_a_requested_or_static_address():
+    new, old = deployed("new", "v2"), deployed("old", "v1", node="b")
+    (requested,) = causes(new, unprepared("new", requestedAddresses=["192.0.2.50"]), old, has_hub("old"), stuck=True)
+
+    own = claim("new", "192.0.2.50/24", attached=False, detectConflicts=True)
+    (static,) = causes(new, own, old, claim("old", "192.0.2.50/24", node="b"), stuck=True)
+    for cause in (requested, static):
+        assert all(words in cause for words in ("192.0.2.50", "pod default/old", "strategy: Recreate")), cause
+
+
+@pytest.mark.parametrize(
+    ("revision", "ready", "may_stall"), [("v2", False, True), ("v2", True, False), ("v1", False, False)]
+)
+def test_explain_says_for_whom_a_pod_stands_by_and_when_that_can_stall_an_update(revision, ready, may_stall):
+    new, old = deployed("new", revision, ready=ready), deployed("old", "v1", node="b")
+    (cause,) = causes(new, has_hub("new", "standby", node="a"), old, has_hub("old"), lan(HUB))
+    assert all(words in cause for words in ("net1 is a standby for 192.0.2.50", "pod default/old on node b"))
+    assert ("Recreate" in cause) == may_stall
+
+
+def test_explain_shows_a_holder_its_standbys():
+    own = has_hub("old", "active")
+    objects = Objects(lan(HUB), own, has_hub("new", "standby", node="a"))
+    request = ExplainSubject(subject=deployed("old", "v1"), claims=[own], driver="net.dragoman.dev", objects=objects)
+    assert "on standby: new on node a" in next(_fixed_explainer.explain(request)).text
 
 
 def test_the_list_of_addresses_has_the_fixed_ones_that_no_pod_has():

@@ -7,12 +7,12 @@ A ``request`` is the question to answer. Its ``subject`` is the waiting pod, ``c
 ``objects`` lists the objects of the cluster or of a dump. A *block* is a small part of a pool that a node has claimed.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from dragoman_addresses.controller._conflicts import DownNode
 from dragoman_addresses.controller._watches import block_record
 from dragoman_addresses.controller.claims import usages
-from dragoman_addresses.pool import _fixed
+from dragoman_addresses.pool import _fixed, _jobs
 from dragoman_addresses.pool._identity import machine_instance
 from dragoman_addresses.pool._reservations import (
     ADDRESS_RESERVATIONS,
@@ -31,6 +31,7 @@ from dragoman_kit.commands.reader import once_per_reader
 from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.nodes import NODE_DOWN, NodeState
 from dragoman_kit.pools import ipset
+from dragoman_kit.pools.fixed import Slot
 from dragoman_kit.pools.ipset import IpSet
 
 
@@ -70,7 +71,7 @@ def _holders(request: ExplainSubject, parameters: JsonObject, body: JsonObject) 
     if not isinstance(pool, Pool):
         return
 
-    if slots := _fixed.slots_of(pool, _whole_pod(request)) if pool.fixed else ():
+    if slots := _awaited_slots(request, pool):
         owners = set(map(_fixed.owner_of, slots))
         fixed = (
             each
@@ -91,6 +92,15 @@ def _holders(request: ExplainSubject, parameters: JsonObject, body: JsonObject) 
         for usable in pool.usable.values():
             holders = _nodes_with(request.objects, usable)
             yield from ((node, f"part of {pool.title}, which is full") for node in holders)
+
+
+def _awaited_slots(request: ExplainSubject, pool: Pool) -> Sequence[Slot]:
+    """Return the fixed addresses that the subject needs. A Job from which they are kept uses the ranges."""
+    if not pool.fixed:
+        return ()
+    pod = _whole_pod(request)
+    stored = request.objects.list(ADDRESS_RESERVATIONS) if _jobs.may_use_ranges(pool, pod) else None
+    return () if _jobs.kept_for(pool, pod, map(Reservation, stored or ())) else _fixed.slots_of(pool, pod)
 
 
 def _whole_pod(request: ExplainSubject) -> JsonObject:

@@ -1,17 +1,19 @@
-"""Adds a pod's fixed addresses to ``dragoman explain``: which it has or lacks, and who has the one it waits for."""
+"""Adds a pod's fixed addresses to ``dragoman explain``: which it has, lacks or stands by for, and who holds them."""
 
 from collections.abc import Iterator, Sequence
 
+from dragoman_addresses import _updates
 from dragoman_addresses._down_nodes import down_nodes
+from dragoman_addresses._pod_links import PodLink, read_sources, standby_obstacle
 from dragoman_addresses.controller.claims import Usage, named_pools, usages
 from dragoman_addresses.pool import _jobs
-from dragoman_addresses.pool._fixed import slots_of
+from dragoman_addresses.pool._fixed import item_of, slots_of
 from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, Reservation
 from dragoman_addresses.spec import Pool, StoredPool
-from dragoman_hookspecs import Cause, ExplainSubject, Fact, ObjectReader
+from dragoman_hookspecs import AddressRole, Cause, ExplainSubject, Fact, JsonObject, ObjectReader
 from dragoman_kit.commands.kinds import ADDRESS_POOLS, RESOURCE_CLAIMS
 from dragoman_kit.commands.reader import once_per_reader
-from dragoman_kit.json_access import object_at, objects_at
+from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.fixed import Slot
 from dragoman_kit.wording import some
@@ -31,6 +33,7 @@ def explain(request: ExplainSubject) -> Iterator[Cause | Fact]:
         if why := _why_ranges(request, pool, assigned):
             yield Fact(text=f"it gets an ordinary address of {pool.origin or pool.title}, because {why}")
         elif assigned:
+            yield from _of_role(request, pool, assigned)
             yield from _of_running(pool, slots, assigned)
         elif slots and request.stuck:
             yield from _of_waiting(request, pool, slots)
@@ -53,6 +56,57 @@ def _why_ranges(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]) 
     return "the fixed one is newer than this pod, or is kept for a workload that has had it last" if assigned else ""
 
 
+@once_per_reader
+def _pooled(objects: ObjectReader, namespace: str) -> list[Usage]:
+    claims = objects.list(RESOURCE_CLAIMS, namespace) or ()
+    return [usage for claim in claims for usage in usages(claim) if usage.pool]
+
+
+def _of_role(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]) -> Iterator[Cause | Fact]:
+    """Yield why a pod's link is muted, or who stands by for its addresses. Such pods are all in one namespace."""
+    own = assigned[0]
+    if own.role is None or request.stuck:
+        return
+    addresses = " and ".join(str(ipset.ip(usage.address)) for usage in assigned if usage.interface == own.interface)
+    of_namespace = _pooled(request.objects, own.namespace)
+    others = [usage for usage in of_namespace if usage.address == own.address and usage.pod_uid != own.pod_uid]
+
+    if own.role is AddressRole.UNCONFIRMED:
+        yield Cause(
+            text=f"{own.interface} is muted, because {addresses} may have moved while the link was down",
+            advice="it answers again once it has carrier, and the API server or its probe shows that no other pod does",
+        )
+    elif own.standby:
+        yield _standby(request, pool, own, addresses, others)
+    elif standbys := sorted(f"{usage.pod} on node {usage.node}" for usage in others if usage.standby):
+        yield Fact(text=f"it answers for {addresses}; on standby: {some(standbys)}", interface=own.interface)
+    elif pool.failover_seconds:
+        yield Fact(text=f"it answers for {addresses}; no pod is on standby", interface=own.interface)
+
+
+def _standby(request: ExplainSubject, pool: Pool, own: Usage, addresses: str, others: Sequence[Usage]) -> Cause:
+    down = down_nodes(request.nearby)
+    holder = min((usage for usage in others if usage.live), key=lambda usage: bool(down(usage.node)), default=None)
+    text = f"{own.interface} is a standby for {addresses}, and passes no packets"
+    if holder is None:
+        advice = "a standby takes over once the address is free and no other machine answers for it; see its events"
+        return Cause(text=text, advice=advice)
+
+    text += f" while pod {holder.namespace}/{holder.pod} on node {holder.node} has that"
+    if _updates.waits_for_subject(request, holder) and not _is_ready(request.subject):
+        advice = "that old pod ends only once this one is ready; if this one needs the link to become ready"
+        return Cause(text=text, advice=f"{advice}, {_updates.end_old_pod_first(request)}")
+    advice = "nothing: a standby takes over when that pod has ended"
+    if pool.failover_seconds:
+        advice += f", or has been unready or without a working link for {pool.failover_seconds} s"
+    return Cause(text=text, advice=advice)
+
+
+def _is_ready(pod: JsonObject) -> bool:
+    conditions = objects_at(pod, "status", "conditions")
+    return any((each.get("type"), each.get("status")) == ("Ready", "True") for each in conditions)
+
+
 def _of_running(pool: Pool, slots: Sequence[Slot], assigned: Sequence[Usage]) -> Iterator[Cause | Fact]:
     title = pool.origin or pool.title
     interfaces = {usage.address: usage.interface for usage in assigned}
@@ -73,7 +127,7 @@ def _of_waiting(request: ExplainSubject, pool: Pool, slots: Sequence[Slot]) -> I
     """Yield who has the addresses, if all slots are taken and the user may list the holders' claims."""
     namespace = request.subject["metadata"]["namespace"]
     claims = request.objects.list(RESOURCE_CLAIMS) or request.objects.list(RESOURCE_CLAIMS, namespace) or ()
-    users = {usage.address: usage for claim in claims for usage in usages(claim) if usage.pool}
+    users = {usage.address: usage for claim in claims for usage in usages(claim) if usage.pool and not usage.standby}
     holders = [next((users[address] for address in slot.addresses if address in users), None) for slot in slots]
     taken = [holder for holder in holders if holder]
     # ``explain_holders`` names a node that is down.
@@ -81,12 +135,40 @@ def _of_waiting(request: ExplainSubject, pool: Pool, slots: Sequence[Slot]) -> I
         return
 
     first = taken[0]
-    user = f"pod {first.namespace}/{first.pod} on node {first.node}"
-    text = f"its fixed address {ipset.ip(first.address)} is in use by {user}"
+    what = f"its fixed address {ipset.ip(first.address)}"
+    obstacle = _obstacle(request, pool, first) if len(slots) == 1 else ""
+    is_update = all(_updates.waits_for_subject(request, holder) for holder in taken)
+    is_of_deployment = is_update and request.workload.startswith("Deployment ")
+    item = item_of(pool, request.subject)
+    could_stand_by = item is not None and item.allows_standby and not obstacle
+    if could_stand_by and (pool.failover_seconds or is_of_deployment):
+        return  # It waits for something else, or its node says why it cannot stand by.
+    if is_update:
+        yield _updates.stalled(request, first, what if len(slots) == 1 else f"like all others, {what}", obstacle)
+        return
+
     if len(slots) > 1:
         text = f"all {len(slots)} of its fixed addresses are in use, by {some([holder.pod for holder in taken])}"
-    advice = "it starts once that pod has ended" if len(slots) == 1 else "it starts once one of them has ended"
-    kinds = {owner.get("kind") for owner in objects_at(request.subject, "metadata", "ownerReferences")}
-    if "ReplicaSet" in kinds and first.namespace == namespace:
-        advice += "; a Deployment needs an address for each replica, and the strategy Recreate or maxSurge: 0"
+        yield Cause(text=text, advice="it starts once one of them has ended; list an address for each replica")
+        return
+    text = f"{what} is in use by pod {first.namespace}/{first.pod} on node {first.node}"
+    advice = "it starts once that pod has ended"
+    if obstacle and pool.failover_seconds:
+        text += f"; it cannot stand by, because {obstacle}"
+    elif could_stand_by and pool.of_network:
+        advice += f"; with failoverSeconds in {pool.origin or pool.title}, it would stand by"
     yield Cause(text=text, advice=advice)
+
+
+def _obstacle(request: ExplainSubject, pool: Pool, holder: Usage) -> str:
+    """Return why the subject cannot stand by for the holder, as far as its manifests show, or ""."""
+    pod, namespace = request.subject, request.subject["metadata"]["namespace"]
+    links = read_sources(request.objects, namespace).links(pod, namespace)
+    pools = _pools_with_fixed(request.nearby)
+    names = {name for claim in request.claims for name in named_pools(claim)}
+    items = {name: item for name in names & pools.keys() if (item := item_of(pools[name], pod))}
+
+    link = links.get(pool.name, PodLink(pool.name, obstacle="", is_ipvlan=False))
+    if link.is_ipvlan and holder.node == text_at(pod, "spec", "nodeName"):
+        return "its ipvlan link would have the same parent as that pod's"
+    return standby_obstacle(pod, link, items)

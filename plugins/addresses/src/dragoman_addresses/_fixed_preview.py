@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping
 from typing import Final
 
 from dragoman_addresses import _fixed_checks
+from dragoman_addresses._pod_links import read_sources
 from dragoman_addresses.controller.claims import usages
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import ObjectKind, ObjectReader
@@ -46,16 +47,14 @@ def _text(slot: Slot, user: str) -> str:
 
 def _holders(addresses: IpSet, objects: ObjectReader) -> Iterator[str]:
     uses = (use for claim in objects.list(kinds.RESOURCE_CLAIMS) or () for use in usages(claim))
-    held = [use for use in uses if use.pool and use.address in addresses]
+    held = [use for use in uses if use.pool and not use.standby and use.address in addresses]
     if texts := sorted(f"{ipset.ip(use.address)} ({use.namespace}/{use.pod or use.claim})" for use in held):
         yield f"running pods keep {some(texts)}, and a new pod that needs such an address waits until that pod ends"
 
 
 def _stalls(pool: Pool, objects: ObjectReader) -> Iterator[str]:
-    sources = _fixed_checks.Sources()
     for namespace in sorted({item.spec.namespace for item in pool.fixed if not item.spec.stateful_set}):
-        for kind, scope in ((kinds.DEVICE_CLASSES, ""), (kinds.CLAIM_TEMPLATES, namespace)):
-            sources.add({"kind": kind.kind} | body for body in objects.list(kind, scope) or ())
+        sources = read_sources(objects, namespace)
         for kind in _WORKLOADS:
             for body in objects.list(kind, namespace) or ():
                 workload = {"apiVersion": kind.api_version, "kind": kind.kind} | body
