@@ -153,11 +153,11 @@ class PodCopier:
         }
         self._original = copies.Original([block, claim, pod], words)
 
-    def copy(self, pods: int, networks: Sequence[Network], nodes: int) -> Iterator[Object]:
-        """Yield the objects of so many pods, spread evenly over these Networks and over the copied nodes."""
+    def copy(self, pods: int, networks: Sequence[Network], nodes: Sequence[int]) -> Iterator[Object]:
+        """Yield the objects of so many pods, spread evenly over these Networks and these numbers of nodes."""
         free = functools.cache(lambda subnet: itertools.islice(subnet.subnets(new_prefix=self._block_prefix), 1, None))
         for number, network in zip(range(pods), itertools.cycle(networks), strict=False):
-            position = number * nodes // pods
+            position = nodes[number * len(nodes) // pods]
             node, block = copies.node_name(position), next(free(network.range_on(position)))
             yield from self._original.copy(
                 {

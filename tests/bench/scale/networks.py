@@ -1,6 +1,7 @@
 """A cluster with many VLAN Networks on one parent, which pods join by a limit or by a claim.
 
-With groups, each Network has a range for each of eight racks, and one of four parents.
+With groups, each Network has a range for each of eight racks, and one of four parents. With ``half_empty``, every
+second node has no pod, which slows the scheduler of Kubernetes 1.37.
 """
 
 import itertools
@@ -22,14 +23,17 @@ _QUIET_SECONDS, _QUIET_CPU = 3, 0.3
 """Counts in the statuses are written a few a second, for minutes. That takes less CPU time than this."""
 
 
-def measure(site: Site, record: Record, *, nodes: int, pods: int, count: int, with_groups: bool = False) -> None:
+def measure(
+    site: Site, record: Record, *, nodes: int, pods: int, count: int, with_groups: bool, half_empty: bool
+) -> None:
     networks = Network.all(count, with_groups=with_groups)
     site.install({})
     _set_up_real_node(site, networks)
     record("size", {"nodes": nodes, "networks": count, "pods": pods, "devices on a node": len(site.devices())})
 
     with_pods = _spread(networks[1:], min(count - 1, _NETWORKS_WITH_PODS))
-    other_pods = PodCopier(site, networks[0]).copy(pods - 1, with_pods, nodes - 1)
+    busy_nodes = range(0, nodes - 1, 2 if half_empty else 1)
+    other_pods = PodCopier(site, networks[0]).copy(pods - 1, with_pods, busy_nodes)
     other_nodes = network_copies.node_copier(site, networks[1]).copy(range(nodes - 1))
     # The scheduler stops at the first device that fits, so the Networks come from all over the list.
     warm_up, *pairs = (_create_pair(site, *each) for each in enumerate(_spread(networks[1:], 1 + _MEASURED_PAIRS)))
@@ -48,6 +52,7 @@ def measure(site: Site, record: Record, *, nodes: int, pods: int, count: int, wi
     record("controller start", controller())
     site.stop("controller")
     record("status", probes.command(site, "status", "--cluster"))
+    record("config check", probes.command(site, "config", "check", "--cluster"))
 
 
 def _set_up_real_node(site: Site, networks: Sequence[Network]) -> None:

@@ -23,7 +23,9 @@ OTHER_RELEASE = "networks-300-other"
 """The run of another checkout."""
 WITH_GROUPS = "networks-300-groups"
 """The run whose Networks have groups of nodes."""
-_NETWORK_RUNS = ("networks-3", "networks-300", "networks-3000", WITH_GROUPS, OTHER_RELEASE)
+HALF_EMPTY = "networks-300-half-empty"
+"""The run in which half the nodes have no pod of a Network."""
+_NETWORK_RUNS = ("networks-3", "networks-300", "networks-3000", WITH_GROUPS, HALF_EMPTY, OTHER_RELEASE)
 _PLAIN, _CLAIM, _LIMIT = "plain pod", "pod with a claim", "pod with a limit"
 
 
@@ -63,6 +65,17 @@ def _with_groups(step: str) -> Target:
     return Target(name, 1.5, MEDIAN, (WITH_GROUPS, step), ("networks-300", step))
 
 
+def _half_empty(step: str) -> Target:
+    """There is no goal, because only Kubernetes can change this."""
+    name = f"scheduler CPU for a {step} if half the nodes have no pod, against none"
+    return Target(name, None, MEDIAN, (HALF_EMPTY, step), ("networks-300", step))
+
+
+def _check_against_status(name: str, unit: str) -> Target:
+    run = "networks-300"
+    return Target(f"{name} of config check --cluster, against status", 2, unit, (run, "config check"), (run, "status"))
+
+
 def _against_other(name: str, unit: str, step: str) -> Target:
     """The goal is to cost no more than the last release. It leaves room for the noise between two runs."""
     return Target(f"{name}, against the other release", 1.2, unit, ("networks-300", step), (OTHER_RELEASE, step))
@@ -73,6 +86,9 @@ TARGETS = [
     *(target for run in _NETWORK_RUNS for target in _of_networks(run)),
     *(_among(count, step) for count in (300, 3000) for step in (_CLAIM, _LIMIT)),
     *map(_with_groups, (_CLAIM, _LIMIT)),
+    *map(_half_empty, (_CLAIM, _LIMIT)),
+    _check_against_status("CPU", CPU),
+    _check_against_status("memory", PEAK),
     _against_other(f"scheduler CPU for a {_CLAIM}", MEDIAN, _CLAIM),
     _against_other(f"scheduler CPU for a {_LIMIT}", MEDIAN, _LIMIT),
     _against_other("memory of the scheduler", PEAK, _LIMIT),
