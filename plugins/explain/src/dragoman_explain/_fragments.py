@@ -13,7 +13,7 @@ from dragoman_kit.commands import kinds, offers
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.offers import Lack, Need, Wanted, Words
 
-_FRAGMENT: Final = r"""\bkind["']?: *["']?ConfigFragment\b"""
+_FRAGMENT: Final = kinds.pattern(kinds.CONFIG_FRAGMENTS)
 
 
 def wanted_in(fragment: JsonObject) -> list[Wanted]:

@@ -18,7 +18,7 @@ from typing import Final
 
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, ObjectReader, Reference, RegisterChecks
 from dragoman_hookspecs.rules import not_broadcast
-from dragoman_kit.commands import offers
+from dragoman_kit.commands import kinds, offers
 from dragoman_kit.commands.kinds import NETWORK_DEFINITIONS, NETWORKS
 from dragoman_kit.commands.workloads import PodTemplate, pod_templates
 from dragoman_kit.json_access import object_at, text_at
@@ -40,9 +40,8 @@ from dragoman_multus._pod.claims import claim_spec
 from dragoman_multus._pod.workloads import is_misspelt, misspellings
 from dragoman_multus._rule_checks import Rules
 
-_CLAIMS_AND_CLASSES: Final = r"""\bkind["']?\s*:\s*["']?(ResourceClaim(Template)?|DeviceClass)\b"""
-"""Selects the documents of the kinds ResourceClaim, ResourceClaimTemplate and DeviceClass, in YAML or JSON."""
-_NETWORKS: Final = r"""\bkind["']?\s*:\s*["']?Network\b"""
+_CLAIMS_AND_CLASSES: Final = kinds.pattern(kinds.RESOURCE_CLAIMS, kinds.CLAIM_TEMPLATES, kinds.DEVICE_CLASSES)
+_NETWORKS: Final = kinds.pattern(NETWORKS)
 _SUGGESTIONS: Final = 20
 """How many missing networks get a "did you mean". Similar names are slow to find among many definitions."""
 
@@ -138,7 +137,7 @@ class _Checker:
 
         These are the networks of KubeVirt and Rook, or all networks if the input has no definition.
         """
-        if json_errors(body):
+        if not mentions.may_have(body) or json_errors(body):
             return
         for mention in mentions.find(body):
             was_looked_up = bool(self._networks) and not mention.program

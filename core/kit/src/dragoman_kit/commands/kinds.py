@@ -25,6 +25,7 @@ __all__ = [
     "SERVICE_CIDRS",
     "TAINT_RULES",
     "collection_paths",
+    "pattern",
 ]
 
 DRA_VERSIONS: Final = ("v1",)
@@ -74,3 +75,10 @@ def collection_paths(kind: ObjectKind, namespace: str = "") -> dict[str, str]:
     scope = ("namespaces", namespace) if namespace and kind.namespaced else ()
     root = "/apis" if "/" in kind.api_version else "/api"
     return {version: api_path(f"{root}/{version}", *scope, kind.plural) for version in versions}
+
+
+def pattern(*kinds: ObjectKind) -> str:
+    """Return a pattern for ``RegisterChecks.add_matching`` that selects these kinds, in YAML or JSON of any version."""
+    names = "|".join(kind.kind for kind in kinds)
+    # A search is ten times as fast if the pattern begins with plain text, so the word boundary is tested afterwards.
+    return rf"""kind(?<=\bkind)["']?\s*:\s*["']?({names})\b"""

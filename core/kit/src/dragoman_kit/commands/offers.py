@@ -14,7 +14,7 @@ from dragoman_kit.offers import Absence, Diagnosis, Lack, Need, Nodes, Offer, Wa
 
 __all__ = ["Finding", "Survey", "add_check", "notes", "survey"]
 
-_EVIDENCE: Final = r"""\bkind["']?: *["']?(Node|NodeReport|ResourceSlice|DeviceClass)\b"""
+_EVIDENCE: Final = kinds.pattern(kinds.NODES, kinds.NODE_REPORTS, kinds.RESOURCE_SLICES, kinds.DEVICE_CLASSES)
 _MAX_CAUSES: Final = 3
 """For one network. A cause may name a node's own hardware, so it can differ on every node."""
 _MAX_NOTES: Final = 10

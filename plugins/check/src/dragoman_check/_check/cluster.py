@@ -1,21 +1,22 @@
-"""Reads the objects that ``dragoman config check --cluster`` checks, as one dump."""
+"""Reads the objects that ``dragoman config check --cluster`` checks."""
 
-from collections.abc import Collection, Iterable, Iterator
-from pathlib import Path
+from collections.abc import Collection, Iterable
+from http import HTTPStatus
 from typing import Final
-
-import msgspec
 
 from dragoman.settings.kinds import CLUSTER_CONFIGS, NODE_CONFIGS, SOURCE_ANNOTATION
 from dragoman_check import _chart as chart
+from dragoman_check._check import replicas
 from dragoman_check._check.results import Results
-from dragoman_hookspecs import Cluster, Fault, JsonObject, ObjectKind
+from dragoman_hookspecs import ApiRefused, Cluster, Fault, JsonObject, ObjectKind
 from dragoman_kit.commands import kinds
-from dragoman_kit.commands.manifests import File, Manifest
-from dragoman_kit.commands.reader import CompactReader
+from dragoman_kit.commands.manifests import Manifest
+from dragoman_kit.commands.reader import ClusterReader, Forbidden
 from dragoman_kit.commands.workloads import pod_templates
 from dragoman_kit.json_access import object_at, objects_at, text_at
 
+SOURCE: Final = "cluster"
+"""What messages have in place of a file's name."""
 _CONFIG_MAPS: Final = ObjectKind("v1", "ConfigMap", "configmaps", namespaced=True)
 _WORKLOADS: Final = (
     kinds.PODS,
@@ -45,42 +46,53 @@ _KINDS: Final = (
 )
 
 
-class _Dump(File):
-    """A file that the user never sees, so its objects have no positions."""
-
-    def objects(self, kinds: Collection[str] | None = None, skipped: list[str] | None = None) -> Iterable[Manifest]:
-        return (Manifest(self.name, manifest.body, in_list=True) for manifest in super().objects(kinds, skipped))
-
-
-def dump(cluster: Cluster, plugin_kinds: Iterable[ObjectKind]) -> tuple[File, list[ObjectKind]]:
+def read(cluster: Cluster, plugin_kinds: Iterable[ObjectKind]) -> tuple[list[Manifest], list[ObjectKind]]:
     """Return the cluster's objects, and the kinds that the user may not list.
 
     A kind whose CRD is not installed has no objects. Raises ``DragomanError``.
     """
-    reader = CompactReader(cluster)
-    all_kinds = (*_KINDS, *plugin_kinds)
-    lists = ({"apiVersion": "v1", "kind": "List", "items": list(_objects(reader, kind))} for kind in all_kinds)
-    content = b"\n".join(map(msgspec.json.encode, lists))
-    return _Dump(Path("cluster"), content, in_folder=False), reader.denied
+    reader = ClusterReader(cluster)
+    objects: list[Manifest] = []
+    denied = []
+    for kind in dict.fromkeys((*_KINDS, *plugin_kinds)):
+        try:
+            objects += _objects(reader, kind)
+        except Forbidden:
+            denied.append(kind)
+        except ApiRefused as error:
+            if error.status != HTTPStatus.NOT_FOUND:
+                raise
+    return objects, denied
 
 
 def report_denied(results: Results, denied: Collection[ObjectKind]) -> None:
     """Report an error for the kinds that were to be checked. Nodes and ServiceCIDRs are only compared with."""
     if unchecked := [kind.plural for kind in denied if kind not in (kinds.NODES, kinds.SERVICE_CIDRS)]:
-        results.add("cluster", [Fault("", f"not checked, because you may not list them: {', '.join(unchecked)}")])
+        results.add(SOURCE, [Fault("", f"not checked, because you may not list them: {', '.join(unchecked)}")])
     # Without the Nodes, the effect of each nodeSelector is unknown, and the checks say so themselves.
     if kinds.SERVICE_CIDRS in denied:
         results.notes.append("ranges are not compared with those of Services, because you may not list servicecidrs")
 
 
-def _objects(reader: CompactReader, kind: ObjectKind) -> Iterator[JsonObject]:
-    for body in reader.list(kind, labels=chart.LABELS if kind == _CONFIG_MAPS else None) or ():
-        if kind == kinds.NODES:
-            metadata = {"name": body["metadata"]["name"], "labels": object_at(body, "metadata", "labels")}
-            yield {"apiVersion": kind.api_version, "kind": kind.kind, "metadata": metadata}
-        elif _is_wanted(kind, body):
-            metadata = {key: value for key, value in body["metadata"].items() if key != "managedFields"}
-            yield body | {"metadata": metadata}
+def _objects(reader: ClusterReader, kind: ObjectKind) -> Iterable[Manifest]:
+    previous: JsonObject = {}
+
+    def keep(body: JsonObject) -> Manifest | None:
+        nonlocal previous
+        if not _is_wanted(kind, body):
+            return None
+        # A list is sorted by name, so the replicas of a workload follow each other.
+        previous = replicas.sharing(_trimmed(kind, body), previous)
+        return Manifest(SOURCE, previous, in_list=True)
+
+    return filter(None, reader.decoded(kind, keep, labels=chart.LABELS if kind == _CONFIG_MAPS else None))
+
+
+def _trimmed(kind: ObjectKind, body: JsonObject) -> JsonObject:
+    if kind == kinds.NODES:
+        metadata = {"name": body["metadata"]["name"], "labels": object_at(body, "metadata", "labels")}
+        return {"apiVersion": kind.api_version, "kind": kind.kind, "metadata": metadata}
+    return body | {"metadata": {key: value for key, value in body["metadata"].items() if key != "managedFields"}}
 
 
 def _is_wanted(kind: ObjectKind, body: JsonObject) -> bool:

@@ -55,15 +55,14 @@ def check(
 
     installed = descriptors.find()
     checks, problems = command_plugins.checks(managers=installed.managers)
-    dumps = []
+    stored = None
     denied: list[ObjectKind] = []
     if in_cluster:
         with Scope(ctx.obj, cluster=True, **access).connect() as api:
             sources = [each.generator.kind for each in checks if isinstance(each, command_plugins.SourceKind)]
-            objects, denied = cluster.dump(api, sources)
-        dumps.append(objects)
+            stored, denied = cluster.read(api, sources)
 
-    results = check_paths([*files, *more], installed, access["driver"], checks, dumps)
+    results = check_paths([*files, *more], installed, access["driver"], checks, stored)
     cluster.report_denied(results, denied)
 
     results.warnings = list(dict.fromkeys([*problems, *results.warnings]))

@@ -25,7 +25,7 @@ from dragoman.settings.installed import Installed
 from dragoman.settings.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
 from dragoman_allocator.validation.manifests import DRA_KINDS
 from dragoman_allocator.validation.unknown_fields import closest
-from dragoman_check._check import node_reports, patches, unrelated, values
+from dragoman_check._check import cluster, node_reports, patches, unrelated, values
 from dragoman_check._check.charts import Charts, seems_our_values
 from dragoman_check._check.generated import Generated
 from dragoman_check._check.objects import Objects
@@ -57,13 +57,14 @@ def check_paths(
     installed: Installed,
     driver: str | None,
     checks: Sequence[PluginCheck] = (),
-    dumps: Iterable[manifests.File] = (),
+    stored: Sequence[manifests.Manifest] | None = None,
 ) -> Results:
-    """Check files, folders and ``dumps``. Parameters are checked for ``driver``, or those that the settings name.
+    """Check files, folders and the ``stored`` objects of a cluster.
 
-    Raises ``Unreadable`` if a file cannot be opened.
+    Parameters are checked for ``driver``, or those that the settings name. Raises ``Unreadable`` if a file
+    cannot be opened.
     """
-    return check_files([*find_files(paths), *dumps], installed, driver, checks)
+    return check_files(find_files(paths), installed, driver, checks, stored)
 
 
 def find_files(paths: Iterable[Path]) -> Iterator[manifests.File]:
@@ -72,13 +73,17 @@ def find_files(paths: Iterable[Path]) -> Iterator[manifests.File]:
 
 
 def check_files(
-    given: Iterable[manifests.File], installed: Installed, driver: str | None, checks: Sequence[PluginCheck]
+    given: Iterable[manifests.File],
+    installed: Installed,
+    driver: str | None,
+    checks: Sequence[PluginCheck],
+    stored: Sequence[manifests.Manifest] | None = None,
 ) -> Results:
     """Check files that have been read already, as ``check_paths`` does."""
     given = list(given)
     checker = _Checker(installed, checks, patches.Patches(given))
     # These two decide whether a value such as ``${VLAN}`` is an error, or a variable that Helm or Flux will replace.
-    checker.results.is_repository = all(file.in_folder for file in given)
+    checker.results.is_repository = stored is None and all(file.in_folder for file in given)
     checker.results.has_renderer = any(file.path.name == "Chart.yaml" or b"postBuild" in file.content for file in given)
     checker.results.files.update(file.name for file in given)
     if installed.broken:
@@ -90,6 +95,9 @@ def check_files(
             continue
         with manifests.within_limits(file.name):
             checker.read(file)
+    if stored is not None:
+        with manifests.within_limits(cluster.SOURCE):
+            checker.add_stored(stored)
     checker.add_generated_without_source()
     if summary := checker.skipped.summary():
         checker.results.notes.append(summary)
@@ -191,6 +199,14 @@ class _Checker:
             else:
                 self._unreadable(file, error)
 
+    def add_stored(self, objects: Sequence[manifests.Manifest]) -> None:
+        """Hand the objects of a cluster to their checks."""
+        self.results.files.add(cluster.SOURCE)
+        self.results.name_documents(cluster.SOURCE, objects)
+        file = manifests.File(Path(cluster.SOURCE), b"", in_folder=False)
+        for manifest in filter(self._add_if_new, objects):
+            self._whole_object(file, manifest, is_wanted=True)
+
     def add_generated_without_source(self) -> None:
         """Check the generated objects whose source is not in the input like any others."""
         for file, manifest in self._set_aside:
@@ -284,21 +300,30 @@ class _Checker:
     def _manifests(self, file: manifests.File, documents: Iterable[manifests.Manifest]) -> None:
         """Hand each Kubernetes object of a file to its check."""
         is_wanted = self.plugin_kinds.is_wanted(file.text)
-        for manifest in documents:
-            body = manifest.body
-            # An exact copy of an object is skipped. Copies that differ, as in Kustomize overlays, are each checked.
-            copies = self._seen.setdefault(title(body), [])
-            if any(manifests.same(body, copy) for copy in copies):
-                continue
-            copies.append(body)
-
-            self.references.add_object(manifest)
-            if file.path in self._patches:
+        is_patch = file.path in self._patches
+        for manifest in filter(self._add_if_new, documents):
+            if is_patch:
                 self._patch(manifest, is_wanted=is_wanted)
-            elif self.generated.has_source(body):
-                self._set_aside.append((file, manifest))
             else:
-                self._object(file, manifest, is_wanted=is_wanted)
+                self._whole_object(file, manifest, is_wanted=is_wanted)
+
+    def _add_if_new(self, manifest: manifests.Manifest) -> bool:
+        """Record an object and its names; return False for an exact copy of an earlier one.
+
+        Copies that differ, as in Kustomize overlays, are each checked.
+        """
+        copies = self._seen.setdefault(title(manifest.body), [])
+        if any(manifests.same(manifest.body, copy) for copy in copies):
+            return False
+        copies.append(manifest.body)
+        self.references.add_object(manifest)
+        return True
+
+    def _whole_object(self, file: manifests.File, manifest: manifests.Manifest, *, is_wanted: bool) -> None:
+        if self.generated.has_source(manifest.body):
+            self._set_aside.append((file, manifest))
+        else:
+            self._object(file, manifest, is_wanted=is_wanted)
 
     def _object(self, file: manifests.File, manifest: manifests.Manifest, *, is_wanted: bool) -> None:
         body = manifest.body
@@ -307,7 +332,7 @@ class _Checker:
 
         kind = str(body.get("kind"))
         is_matched = is_wanted and self.plugin_kinds.add_matching(manifest)
-        if closest(kind, _CONFIG_KINDS, _TYPO_SIMILARITY) and _may_be_ours(body):
+        if _resembles_config_kind(kind) and _may_be_ours(body):
             # The checks of settings are not run on an object that is not plain JSON, such as one nested too deeply.
             if too_deep := json_errors(body):
                 self.results.checked += 1
@@ -378,6 +403,11 @@ def _has_our_settings(folder: Path) -> bool:
     """Return whether the folder's main file, or one of its drop-ins, is ours. Raises ``Unreadable``."""
     paths = filter(Path.is_file, files.candidates(folder / DEFAULT_FILE.name))
     return not all(unrelated.has_foreign_keys(file, _CONFIG_KINDS) for file in find_files(paths))
+
+
+@cache
+def _resembles_config_kind(kind: str) -> bool:
+    return bool(closest(kind, _CONFIG_KINDS, _TYPO_SIMILARITY))
 
 
 def _may_be_ours(body: JsonObject) -> bool:

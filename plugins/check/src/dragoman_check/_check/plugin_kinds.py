@@ -7,7 +7,8 @@ pattern. A *header* here is such a pair of API version and kind.
 import contextlib
 import json
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from functools import cache, cached_property, partial
 from typing import Final
 
 from dragoman.cli.command_plugins import (
@@ -56,6 +57,7 @@ class PluginKinds:
         self._headers |= {(version, kind) for kind, version in BUILT_IN.items()}
         generating = [each.generator.kind for each in self.source_kinds]
         self._headers |= {(kind.api_version, kind.kind) for kind in generating}
+        self._resembling = cache(partial(_resembling, frozenset(self._headers)))
         self.kinds = {check.kind for check in self._checks} | {kind.kind for kind in generating}
         self._objects: list[Manifest] = []
         """The objects for the checks that select by header."""
@@ -89,7 +91,7 @@ class PluginKinds:
         An object with a misspelt header, or one that is not plain JSON, is reported instead of kept.
         """
         body = manifest.body
-        if not any(_is_meant(*header, body) for header in self._headers):
+        if not self._meant_headers(body):
             return False
         self._results.checked += 1
         if faults := self._header_faults(body) or json_errors(body):
@@ -134,7 +136,10 @@ class PluginKinds:
         for preview in self._previews:
             with self.reporting_crash(preview.owner, "preview of addresses"):
                 for use in uses:
-                    self._results.add(use.place, addresses.warnings(use, preview))
+                    # The requests of equal claims have the same object of values.
+                    key = (id(preview), id(use.values), use.namespace, bool(use.routes_path))
+                    check = partial(self._results.add, use.place, addresses.warnings(use, preview))
+                    self._results.unless_passed(key, check)
 
     def check_static_addresses(self, static_addresses: StaticAddresses) -> None:
         """Check the claims' static addresses against the address sources that the checks have seen."""
@@ -168,11 +173,21 @@ class PluginKinds:
     def _input(self, check: KindCheck) -> list[Manifest]:
         if check.pattern:
             return self._matching[check.pattern]
-        return [manifest for manifest in self._objects if _is_for(check, manifest.body)]
+        if (check.api_version, check.kind) == _WORKLOADS:
+            return self._workloads
+        of_kind = (manifest for manifest in self._objects if manifest.body.get("kind") == check.kind)
+        return [manifest for manifest in of_kind if manifest.body.get("apiVersion") == check.api_version]
+
+    @cached_property
+    def _workloads(self) -> list[Manifest]:
+        return [manifest for manifest in self._objects if pod_templates(manifest.body, include_missing=True)]
+
+    def _meant_headers(self, body: JsonObject) -> list[tuple[str, str]]:
+        return self._resembling(str(body.get("apiVersion")), str(body.get("kind")))
 
     def _header_faults(self, body: JsonObject) -> list[Fault]:
         """Return the errors in the ``apiVersion`` and ``kind`` of an object that is meant to be of a known kind."""
-        meant = [header for header in self._headers if _is_meant(*header, body)]
+        meant = self._meant_headers(body)
         headers = {"apiVersion": {version for version, _ in meant}, "kind": {kind for _, kind in meant}}
         return [
             Fault(key, f"must be {' or '.join(sorted(valid))}")
@@ -181,20 +196,15 @@ class PluginKinds:
         ]
 
 
-def _is_for(check: KindCheck, body: JsonObject) -> bool:
-    header = (check.api_version, check.kind)
-    if header == _WORKLOADS:
-        return bool(pod_templates(body, include_missing=True))
-    return (body.get("apiVersion"), body.get("kind")) == header
+def _resembling(headers: Iterable[tuple[str, str]], version: str, kind: str) -> list[tuple[str, str]]:
+    return [header for header in headers if _is_meant(*header, version.rpartition("/")[0], kind)]
 
 
-def _is_meant(api_version: str, kind: str, body: JsonObject) -> bool:
-    """Return whether an object is meant to have this API version and kind, allowing for typing errors.
+def _is_meant(api_version: str, kind: str, group: str, written: str) -> bool:
+    """Return whether an object's ``group`` and ``written`` kind mean this API version and kind, allowing for typos.
 
     Another group may have a kind of the same name, as MetalLB has AddressPool.
     """
-    group = str(body.get("apiVersion")).rpartition("/")[0]
-    written = str(body.get("kind"))
     own_group = api_version.rpartition("/")[0]
     if written.lower() == kind.lower() and group in {"", own_group}:
         return True

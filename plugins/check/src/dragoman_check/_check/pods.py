@@ -9,9 +9,11 @@ they refer to, and ``claims`` has what is known about each of those.
 """
 
 import itertools
+import sys
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import Final, NamedTuple
 
 from dragoman.cli.parameter_check.requests import Request
@@ -20,8 +22,9 @@ from dragoman.model.claims.parameters import COMMON_KEYS
 from dragoman_allocator.decode import decode
 from dragoman_allocator.objects import Pod
 from dragoman_allocator.objects.pods import PodSpec
+from dragoman_allocator.validation import unknown_fields
 from dragoman_allocator.validation.manifests import completed, pod_problems
-from dragoman_check._check import device_nodes, resource_limits
+from dragoman_check._check import device_nodes, replicas, resource_limits
 from dragoman_check._check.results import Results
 from dragoman_hookspecs import ConfigWarning, Fault, values
 from dragoman_kit import link_names
@@ -53,16 +56,17 @@ class Claim:
     """The requests that are for the driver."""
 
 
-class CheckedPod(NamedTuple):
+class ValidPod(NamedTuple):
     """A valid pod template, and the manifest that has it."""
 
     place: Manifest
     template: PodTemplate
-    limits: Claim | None
-    """The claim that the scheduler makes of its resource limits."""
+    """It has only the fields of ``replicas.reduced``."""
+    key: str
+    """All that decides its findings, as a text that is equal for replicas."""
 
 
-def check_templates(place: Manifest, templates: Sequence[PodTemplate], results: Results) -> list[PodTemplate]:
+def check_templates(place: Manifest, templates: Sequence[PodTemplate], results: Results) -> list[ValidPod]:
     """Check each template of an object by itself. Return the valid ones, and complete those that are partial."""
     results.add(place, [fault for template in templates for fault in template.faults])
     valid = []
@@ -76,62 +80,84 @@ def check_templates(place: Manifest, templates: Sequence[PodTemplate], results: 
             results.note(
                 place, f"{template.spec_path} looks like a pod spec; it may be partial, so it gets only warnings"
             )
-        if faults := [Fault(template.path(problem.path), problem.text) for problem in pod_problems(template.body)]:
-            results.add(place, map(template.finding, faults))
-        else:
-            valid.append(template)
+        reduced = replicas.reduced(template)
+        key = sys.intern(repr((text_at(place.body, "metadata", "namespace"), reduced)))
+        structure = ("pod spec", key, *unknown_fields.of_pod(template.body))
+        if pod := results.unless_passed(structure, partial(_check_template, place, template, reduced, results)):
+            valid.append(ValidPod(place, pod, key))
     return valid
 
 
-def check(
-    pods: Iterable[CheckedPod], written: Mapping[Key, Claim], handlers: Mapping[str, str], results: Results
-) -> None:
-    """Check valid pod templates together with those of their claims that are in the input.
+def _check_template(
+    place: Manifest, template: PodTemplate, reduced: PodTemplate, results: Results
+) -> PodTemplate | None:
+    """Return ``reduced`` if the template is valid."""
+    faults = [Fault(template.path(problem.path), problem.text) for problem in pod_problems(template.body)]
+    results.add(place, map(template.finding, faults))
+    return None if faults else reduced
 
-    ``handlers`` has the handler of each RuntimeClass in the input.
+
+def check(
+    pods: Iterable[tuple[ValidPod, Claim | None]],
+    written: Mapping[Key, Claim],
+    handlers: Mapping[str, str],
+    driver: str,
+    results: Results,
+) -> None:
+    """Check pods together with those of their claims that are in the input.
+
+    Each pod comes with the claim that the scheduler makes of its resource limits. ``handlers`` has the handler of each
+    RuntimeClass in the input.
     """
     users: Counter[Key] = Counter()  # how many of the pod templates so far use each ResourceClaim
-    for place, template, limits in pods:
-        pod = template.body
-        spec = decode(Pod, {"spec": pod["spec"]}).spec
-        listed = _keys(place, template)
-        keys = {name: key for name, key in listed.items() if key in written}
-        claims = {key: written[key] for key in keys.values()}
-        faults = [*_repeated_claims(spec, listed), *_unknown_requests(spec, keys, claims)]
-        faults += device_nodes.check(pod["spec"], _named_requests(keys, claims))
-
-        if limits:
-            # As with a template, each pod gets a claim of its own. Its containers need not refer to it.
-            keys[resource_limits.CLAIM_NAME] = key = Key("ResourceClaimTemplate", "", resource_limits.CLAIM_NAME)
-            claims[key] = limits
-        faults += _name_clashes(keys, claims)
-
-        ours = [request for key in keys.values() for request in claims[key].ours]
-        if ours and pod["spec"].get("hostNetwork") is True:
-            text = "a pod on the host's network has no network namespace to attach a link to"
-            if any(map(_needs_link, ours)):
-                faults.append(Fault("hostNetwork", text))
-            else:
-                results.note(place, f"hostNetwork: {text}")
-
-        faults += _hidden_links(ours, handlers.get(text_at(pod, "spec", "runtimeClassName"), ""))
-        one_per_node = template.per_node
-        repeated = list(_repeated_addresses(keys, claims, one_per_node=one_per_node)) if template.has_replicas else []
-        faults += repeated or _stalled_rollout(keys, claims, template)
-        faults += _fixed_macs(keys, claims, template)
-        results.add(place, map(template.finding, faults), template.spec_path)
-
-        for key in sorted({key for key in keys.values() if key.kind == "ResourceClaim" and claims[key].ours}):
+    for pod, limits in pods:
+        check_pod = partial(_check_pod, pod, limits, written, handlers, results)
+        for key in results.unless_passed(("pod", driver, pod.key), check_pod):
             users[key] += 1
-            if users[key] > 1 or template.count > 1:
-                results.note(place, f"several pods use claim {key.name}, but only one at a time gets its links")
+            if users[key] > 1 or pod.template.count > 1:
+                results.note(pod.place, f"several pods use claim {key.name}, but only one at a time gets its links")
 
 
-def isolated_claims(pods: Iterable[tuple[Manifest, PodTemplate]]) -> set[Key]:
+def _check_pod(
+    valid: ValidPod, limits: Claim | None, written: Mapping[Key, Claim], handlers: Mapping[str, str], results: Results
+) -> list[Key]:
+    """Check one pod, and return the ResourceClaims that it names and that are for the driver."""
+    place, template, _ = valid
+    pod = template.body
+    spec = decode(Pod, {"spec": pod["spec"]}).spec
+    listed = _keys(place, template)
+    keys = {name: key for name, key in listed.items() if key in written}
+    claims = {key: written[key] for key in keys.values()}
+    faults = [*_repeated_claims(spec, listed), *_unknown_requests(spec, keys, claims)]
+    faults += device_nodes.check(pod["spec"], _named_requests(keys, claims))
+
+    if limits:
+        # As with a template, each pod gets a claim of its own. Its containers need not refer to it.
+        keys[resource_limits.CLAIM_NAME] = key = Key("ResourceClaimTemplate", "", resource_limits.CLAIM_NAME)
+        claims[key] = limits
+    faults += _name_clashes(keys, claims)
+
+    ours = [request for key in keys.values() for request in claims[key].ours]
+    if ours and pod["spec"].get("hostNetwork") is True:
+        text = "a pod on the host's network has no network namespace to attach a link to"
+        if any(map(_needs_link, ours)):
+            faults.append(Fault("hostNetwork", text))
+        else:
+            results.note(place, f"hostNetwork: {text}")
+
+    faults += _hidden_links(ours, handlers.get(text_at(pod, "spec", "runtimeClassName"), ""))
+    repeated = list(_repeated_addresses(keys, claims, one_per_node=template.per_node)) if template.has_replicas else []
+    faults += repeated or _stalled_rollout(keys, claims, template)
+    faults += _fixed_macs(keys, claims, template)
+    results.add(place, map(template.finding, faults), template.spec_path)
+    return sorted({key for key in keys.values() if key.kind == "ResourceClaim" and claims[key].ours})
+
+
+def isolated_claims(pods: Iterable[ValidPod]) -> set[Key]:
     """Return the claims and templates that only pods without the cluster's network use."""
     isolated: set[Key] = set()
     connected: set[Key] = set()
-    for place, template in pods:
+    for place, template, _ in pods:
         group = isolated if template.body["spec"].get("podNetwork") == "Isolated" else connected
         group.update(_keys(place, template).values())
     return isolated - connected

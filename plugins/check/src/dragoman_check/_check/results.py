@@ -1,7 +1,8 @@
 """Collects the errors, warnings and notes of one run of ``dragoman config check``, each with its file and object."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Hashable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
+from typing import Any
 
 from dragoman.settings import LayeredFault
 from dragoman_check._check import patches
@@ -38,6 +39,25 @@ class Results:
     """Those warnings and notes that concern one file or object, by their text."""
     _sources: dict[int | str, tuple[Manifest, GeneratedObject]] = field(default_factory=dict)
     """The generated objects with their sources, by the ``id`` of the body or by the name of their place."""
+    _reported: int = 0
+    """How often ``add`` and ``note`` have received findings."""
+    _passed: dict[Hashable, Any] = field(default_factory=dict)
+    """The return values of the checks that have reported nothing, by their keys."""
+
+    def unless_passed[T](self, key: Hashable, check: Callable[[], T]) -> T:
+        """Run a check and return its value, unless one with an equal key has run without a finding.
+
+        The key must have all that decides the outcome. So one of many correct replicas is checked, and each of those
+        with a mistake, which thus gets findings of its own. With the key None, the check always runs.
+        """
+        if key in self._passed:
+            passed: T = self._passed[key]
+            return passed
+        before = self._reported
+        value = check()
+        if key is not None and self._reported == before:
+            self._passed[key] = value
+        return value
 
     def redirect(self, place: str | Manifest, source: Manifest, generated: GeneratedObject) -> None:
         """Report the findings in a generated object at its source, which is what the user wrote."""
@@ -52,6 +72,9 @@ class Results:
 
         ``place`` is a file's name or a parsed document. A fault that is a ``ConfigWarning`` becomes a warning.
         """
+        if not (faults := list(faults)):
+            return
+        self._reported += 1
         if self.is_generated(place):
             place, generated = self._sources[_key(place)]
             faults = [replace(each, path=generated.source_path(below(base, each.path)), location="") for each in faults]
@@ -88,6 +111,7 @@ class Results:
 
     def note(self, place: str | Manifest, text: str, *, path: str = "") -> None:
         """Add a note on one file or object. With a ``path``, the text continues a sentence that begins with it."""
+        self._reported += 1
         if self.is_generated(place):
             place, generated = self._sources[_key(place)]
             path = path and generated.source_path(path)

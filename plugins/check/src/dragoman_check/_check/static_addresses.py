@@ -5,6 +5,7 @@ A node knows where each device is connected. Here that is known only from a clai
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
+from functools import cached_property
 from typing import NamedTuple
 
 from dragoman.cli.parameter_check.requests import Request
@@ -26,27 +27,28 @@ class StaticAddresses:
 
     def __init__(self) -> None:
         self._uses: list[_Use] = []
-        self._others: dict[str, NetworkLink] = {}
-        """By their text, because the many claims of a dump are mostly alike."""
+        self._provided: list[tuple[Manifest, Request, str]] = []
+        """The requests with ``addressFrom``, each with its object and its driver."""
 
     def add(self, place: Manifest, path: str, request: Request, driver: str) -> None:
         """Add a request. ``path`` leads to the claim's parameters that have its ``addresses``."""
         # A class that is not in the input may allow them.
         addresses = unapproved(request.values, request.configs, driver, request.name) if request.class_known else []
-        if not (addresses or "addressFrom" in request.values):
-            return
-
-        for link in _links(place, request, driver):
-            if link.address_from:
-                self._others[repr(link)] = link
-            if addresses:
-                self._uses.append(_Use(place, below(path, "addresses"), CheckAddresses(addresses=addresses, link=link)))
+        for link in _links(place, request, driver) if addresses else ():
+            self._uses.append(_Use(place, below(path, "addresses"), CheckAddresses(addresses=addresses, link=link)))
+        if "addressFrom" in request.values:
+            self._provided.append((place, request, driver))
 
     def faults(self, check: Callable[[CheckAddresses], Iterable[Fault]]) -> Iterator[tuple[Manifest, list[Fault], str]]:
         """Yield the findings of one provider's check, each with its object and its path."""
-        others = list(self._others.values())
         for use in self._uses:
-            yield use.place, list(check(replace(use.request, others=others))), use.path
+            yield use.place, list(check(replace(use.request, others=self._others))), use.path
+
+    @cached_property
+    def _others(self) -> list[NetworkLink]:
+        """The different links with an address from a provider. Without static addresses, no status needs to be read."""
+        links = (link for provided in self._provided for link in _links(*provided))
+        return list({repr(link): link for link in links if link.address_from}.values())
 
 
 def _links(place: Manifest, request: Request, driver: str) -> list[NetworkLink]:

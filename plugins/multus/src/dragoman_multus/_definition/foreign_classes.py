@@ -17,11 +17,14 @@ from dragoman_allocator.objects import Device
 from dragoman_hookspecs import ConfigWarning, Fault, JsonObject
 from dragoman_kit import entries
 from dragoman_kit.annotations import FragmentAnnotations
+from dragoman_kit.commands import kinds
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.networks import DefinitionEntry
 from dragoman_kit.wording import some
 
-KINDS: Final = r"""\bkind["']?\s*:\s*["']?(ResourceClaim(Template)?|DeviceClass|ResourceSlice|ConfigFragment)\b"""
+KINDS: Final = kinds.pattern(
+    kinds.RESOURCE_CLAIMS, kinds.CLAIM_TEMPLATES, kinds.DEVICE_CLASSES, kinds.RESOURCE_SLICES, kinds.CONFIG_FRAGMENTS
+)
 """Selects the documents that ``check`` needs, in YAML or JSON."""
 
 

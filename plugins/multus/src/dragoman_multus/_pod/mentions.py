@@ -14,6 +14,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
+import msgspec
+
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit import documents
 from dragoman_kit.json_access import object_at, text_at
@@ -45,6 +47,8 @@ _MIGRATION_NETWORKS: Final = {
 """By kind, the field that names a network for virt-handler's pods, which run in the object's namespace."""
 _REQUEST_KEYS: Final = frozenset({NETWORKS_ANNOTATION, DEFAULT_NETWORK, "value", "multus", "kind", "provider"})
 """``_of_object`` finds nothing in an object without one of these keys."""
+_WORDS: Final = (b"cncf", b"multus", b"networkName", b"kubevirt", *map(str.encode, _MIGRATION_NETWORKS))
+"""A document with a request has one of these."""
 _COPIES: Final = ("managedFields", "kubectl.kubernetes.io/last-applied-configuration")
 """These keys hold copies of the object's own fields, which would be found a second time."""
 _DESCRIPTIONS: Final = ("openAPIV3Schema", "validate", "match", "exclude")
@@ -93,6 +97,15 @@ def namespace_of(parents: Sequence[JsonObject]) -> str:
         if namespace := of_flux or of_argo or own:
             return namespace if re.fullmatch(r"[a-z0-9-]+", namespace) else ""
     return ""
+
+
+def may_have(document: JsonObject) -> bool:
+    """Return False if ``find`` would yield nothing, in a small part of its time."""
+    try:
+        text = msgspec.json.encode(document)
+    except TypeError, ValueError, RecursionError:
+        return True
+    return any(word in text for word in _WORDS)
 
 
 def find(value: Any, path: str = "", parents: tuple[JsonObject, ...] = ()) -> Iterator[Mention]:

@@ -31,8 +31,7 @@ from dragoman_policy._topology import Endpoint
 
 _MALFORMED: Final = (KeyError, TypeError, AttributeError, ValueError)
 """What reading a malformed object raises. Other checks report such an object."""
-_CLAIM: Final = r"""\bkind["']?\s*:\s*["']?(ResourceClaim(Template)?|DeviceClass)\b"""
-"""Selects the claims, templates and classes of every API version, in YAML or JSON."""
+_CLAIM: Final = kinds.pattern(kinds.RESOURCE_CLAIMS, kinds.CLAIM_TEMPLATES, kinds.DEVICE_CLASSES)
 _REFUSED: Final = "would not start again"
 
 
@@ -55,10 +54,10 @@ class RunningPods:
     def register(self, request: RegisterChecks) -> None:
         """Add the checks in the order in which they need each other."""
         request.add_settings("policy", self._keep_settings)
+        request.add(API_VERSION, KIND, self._keep_policies)
         request.add_matching(_CLAIM, self._keep_claims)
         for kind, keep in ((kinds.NETWORKS, self._keep_network), (kinds.NETWORK_DEFINITIONS, self._keep_definition)):
             request.add(kind.api_version, kind.kind, partial(_keep_each, keep))
-        request.add(API_VERSION, KIND, self._keep_policies)
         request.add("*", "*", lambda bodies: [self._check_workload(body) for body in bodies])
         request.add(API_VERSION, KIND, lambda bodies: [list(self._check_policy(body)) for body in bodies])
         request.add_notes(self._notes)
@@ -72,13 +71,22 @@ class RunningPods:
             self._has_stored_classes |= body.get("kind") == "DeviceClass" and bool(text_at(body, "metadata", "uid"))
             if body.get("kind") == "ResourceClaim":
                 self._has_claims = True
-                # The driver may have any name, so it is known by the form of its status.
-                entries = objects_at(body, "status", "devices")
-                if own := next((entry for entry in entries if StatusData.decode(entry.get("data"))), None):
-                    self._objects.driver = text_at(own, "driver")
-                    with contextlib.suppress(*_MALFORMED):
-                        self._objects.add(body)
+                self._keep_links(body)
         return [[] for _ in bodies]
+
+    def _keep_links(self, claim: JsonObject) -> None:
+        """Keep a claim's links if a policy or the source check may concern them. Reading all would be slow."""
+        configs = objects_at(claim, "status", "allocation", "devices", "config")
+        is_checked = any(TYPE in object_at(entry, "opaque", "parameters", "linkPlugins") for entry in configs)
+        entries = objects_at(claim, "status", "devices")
+        if not entries or not (is_checked or text_at(claim, "metadata", "namespace") in self._policies):
+            return
+
+        # The driver may have any name, so it is known by the form of its status.
+        if own := next((entry for entry in entries if StatusData.decode(entry.get("data"))), None):
+            self._objects.driver = text_at(own, "driver")
+            with contextlib.suppress(*_MALFORMED):
+                self._objects.add(claim)
 
     def _keep_network(self, body: JsonObject) -> None:
         self._new_pods.add_network(text_at(body, "metadata", "name"))
