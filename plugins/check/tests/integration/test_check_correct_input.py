@@ -104,21 +104,21 @@ def test_a_json_patch_or_an_inline_patch_gets_the_advice_to_build(check, files, 
     assert (results.faults, results.warnings) == ([], [])
 
 
-VXLAN = {"deviceManagerConfigs": {"vxlan": {}}, "pools": [{"name": "p", "filter": {"deviceManagers": ["vxlan"]}}]}
+QVLAN = {"deviceManagerConfigs": {"qvlan": {}}, "pools": [{"name": "p", "filter": {"deviceManagers": ["qvlan"]}}]}
 USERS = {
-    "nodes": config("all", VXLAN),
-    "selector": device_class(entry(vni=7), test='deviceManager == "vxlan"'),
-    "others": template(entry(linkPlugins={"vxlan": {"vni": 7}}, addressFrom={"vxlan": "a"})),
+    "nodes": config("all", QVLAN),
+    "selector": device_class(entry(vni=7), test='deviceManager == "qvlan"'),
+    "others": template(entry(linkPlugins={"qvlan": {"vni": 7}}, addressFrom={"qvlan": "a"})),
 }
-INSTALLER = {"template": {"spec": {"containers": [{"name": "a"}], "initContainers": [{"name": "plugin-vxlan"}]}}}
+INSTALLER = {"template": {"spec": {"containers": [{"name": "a"}], "initContainers": [{"name": "plugin-qvlan"}]}}}
 
 
 @pytest.mark.parametrize(
     "declaration",
     [
-        {"values": {"settings": VXLAN, "plugins": {"vxlan": {"image": "i"}}}},
-        {"values": helm_release({"settings": VXLAN, "thirdPartyNames": ["vxlan"]})},
-        {"values": config_map(VXLAN), "agents": rendered("DaemonSet", "agent", spec=INSTALLER)},
+        {"values": {"settings": QVLAN, "plugins": {"qvlan": {"image": "i"}}}},
+        {"values": helm_release({"settings": QVLAN, "thirdPartyNames": ["qvlan"]})},
+        {"values": config_map(QVLAN), "agents": rendered("DaemonSet", "agent", spec=INSTALLER)},
     ],
 )
 def test_a_declared_name_is_no_typing_error(check, declaration):
