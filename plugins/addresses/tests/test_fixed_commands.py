@@ -375,8 +375,9 @@ def test_explain_says_for_whom_a_pod_stands_by_and_when_that_can_stall_an_update
     assert ("Recreate" in cause) == may_stall
 
 
-def test_explain_shows_a_holder_its_standbys():
-    own = has_hub("old", "active")
+@pytest.mark.parametrize("role", ["active", None])
+def test_explain_shows_a_holder_its_standbys(role):
+    own = has_hub("old", role)
     objects = Objects(lan(HUB), own, has_hub("new", "standby", node="a"))
     request = ExplainSubject(subject=deployed("old", "v1"), claims=[own], driver="net.dragoman.dev", objects=objects)
     assert "on standby: new on node a" in next(_fixed_explainer.explain(request)).text

@@ -9,6 +9,7 @@ from dragoman_addresses.controller.claims import Usage, named_pools, usages
 from dragoman_addresses.pool import _jobs
 from dragoman_addresses.pool._fixed import item_of, slots_of
 from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, Reservation
+from dragoman_addresses.pool._standby_rules import is_of_deployment
 from dragoman_addresses.spec import Pool, StoredPool
 from dragoman_hookspecs import AddressRole, Cause, ExplainSubject, Fact, JsonObject, ObjectReader
 from dragoman_kit.commands.kinds import ADDRESS_POOLS, RESOURCE_CLAIMS
@@ -65,10 +66,11 @@ def _pooled(objects: ObjectReader, namespace: str) -> list[Usage]:
 def _of_role(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]) -> Iterator[Cause | Fact]:
     """Yield why a pod's link is muted, or who stands by for its addresses. Such pods are all in one namespace."""
     own = assigned[0]
-    if own.role is None or request.stuck:
+    if request.stuck or not (own.role or own.address in pool.fixed_addresses):
         return
     addresses = " and ".join(str(ipset.ip(usage.address)) for usage in assigned if usage.interface == own.interface)
-    of_namespace = _pooled(request.objects, own.namespace)
+    # The old pod of an update has no role. Few such pods have a standby, so that is worth no costly list.
+    of_namespace = _pooled(request.objects if own.role else request.nearby, own.namespace)
     others = [usage for usage in of_namespace if usage.address == own.address and usage.pod_uid != own.pod_uid]
 
     if own.role is AddressRole.UNCONFIRMED:
@@ -80,7 +82,7 @@ def _of_role(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]) -> 
         yield _standby(request, pool, own, addresses, others)
     elif standbys := sorted(f"{usage.pod} on node {usage.node}" for usage in others if usage.standby):
         yield Fact(text=f"it answers for {addresses}; on standby: {some(standbys)}", interface=own.interface)
-    elif pool.failover_seconds:
+    elif own.role and pool.failover_seconds:
         yield Fact(text=f"it answers for {addresses}; no pod is on standby", interface=own.interface)
 
 
@@ -93,7 +95,7 @@ def _standby(request: ExplainSubject, pool: Pool, own: Usage, addresses: str, ot
         return Cause(text=text, advice=advice)
 
     text += f" while pod {holder.namespace}/{holder.pod} on node {holder.node} has that"
-    if _updates.waits_for_subject(request, holder) and not _is_ready(request.subject):
+    if _updates.waits_for_subject(request, holder) and _is_unready(request.subject):
         advice = "that old pod ends only once this one is ready; if this one needs the link to become ready"
         return Cause(text=text, advice=f"{advice}, {_updates.end_old_pod_first(request)}")
     advice = "nothing: a standby takes over when that pod has ended"
@@ -102,9 +104,9 @@ def _standby(request: ExplainSubject, pool: Pool, own: Usage, addresses: str, ot
     return Cause(text=text, advice=advice)
 
 
-def _is_ready(pod: JsonObject) -> bool:
+def _is_unready(pod: JsonObject) -> bool:
     conditions = objects_at(pod, "status", "conditions")
-    return any((each.get("type"), each.get("status")) == ("Ready", "True") for each in conditions)
+    return any((each.get("type"), each.get("status")) == ("Ready", "False") for each in conditions)
 
 
 def _of_running(pool: Pool, slots: Sequence[Slot], assigned: Sequence[Usage]) -> Iterator[Cause | Fact]:
@@ -138,10 +140,9 @@ def _of_waiting(request: ExplainSubject, pool: Pool, slots: Sequence[Slot]) -> I
     what = f"its fixed address {ipset.ip(first.address)}"
     obstacle = _obstacle(request, pool, first) if len(slots) == 1 else ""
     is_update = all(_updates.waits_for_subject(request, holder) for holder in taken)
-    is_of_deployment = is_update and request.workload.startswith("Deployment ")
     item = item_of(pool, request.subject)
     could_stand_by = item is not None and item.allows_standby and not obstacle
-    if could_stand_by and (pool.failover_seconds or is_of_deployment):
+    if could_stand_by and (pool.failover_seconds or (is_update and is_of_deployment(request.subject))):
         return  # It waits for something else, or its node says why it cannot stand by.
     if is_update:
         yield _updates.stalled(request, first, what if len(slots) == 1 else f"like all others, {what}", obstacle)
