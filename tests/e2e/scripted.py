@@ -1,8 +1,9 @@
 """A third-party manager that a test controls at run time.
 
 The file ``script.json`` beside its state says how each hook behaves: ``block`` (until the script says otherwise),
-``raise``, ``exit``, ``garbage``. Each call is noted in ``calls.log`` when it begins. ``health`` maps devices to what is
-reported: state, message, timeout. ``problems`` lists reason and message of each problem to report.
+``raise``, ``exit``, ``garbage``, or ``no_link`` (a setup as under vfio). Each call is noted in ``calls.log`` when it
+begins. ``health`` maps devices to what is reported: state, message, timeout. ``problems`` lists reason and message of
+each problem to report.
 """
 
 import json
@@ -14,6 +15,7 @@ from pathlib import Path
 from typing import Any
 
 from dragoman_hookspecs import (
+    COMMON_PARAMETERS,
     Allocation,
     AttachDevice,
     Attached,
@@ -127,6 +129,8 @@ class Scripted(NetdevManager[ScriptedSettings]):
                 raise DeviceError(f"{hook} is refused")
             case "exit":
                 sys.exit(3)
+            case "no_link":
+                return Prepared()
             case "garbage":
                 return {1, 2}
         return None
@@ -137,7 +141,11 @@ def _report(device: str, state: str, message: str = "", timeout: float = 5.0) ->
 
 
 def manager(type_: str) -> DeviceManager:
-    """Return the descriptor of a manager of this type; its settings key is the same. ``plain`` watches no health."""
+    """Return the descriptor of a manager of this type; its settings key is the same.
+
+    ``plain`` watches no health, and ``addressed`` takes ``addressFrom``.
+    """
     changes = {"watch_health": None} if type_ == "plain" else {}
     class_ = type(f"Scripted{type_.title()}", (Scripted,), {"type": type_, **changes})
-    return DeviceManager(type=type_, settings_key=type_, settings=ScriptedSettings, create=class_)
+    applies = COMMON_PARAMETERS | ({"addressFrom"} if type_ == "addressed" else set())
+    return DeviceManager(type=type_, settings_key=type_, settings=ScriptedSettings, create=class_, applies=applies)

@@ -6,13 +6,14 @@ from dataclasses import replace
 import pytest
 
 from dragoman_addresses.pool import _failover
-from dragoman_testkit import netns
+from dragoman_testkit import netns, objects
 from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.waiting import eventually
 from tests.e2e.harness import holds
 from tests.e2e.setups.boots import new_boot
 from tests.e2e.setups.standbys import IPV4, ITEM, Lan
 from tests.policy import packets
+from tests.support.iproute import ip
 
 pytestmark = [pytest.mark.kernel, pytest.mark.nftables, pytest.mark.variation]
 extended = pytest.mark.extended
@@ -220,4 +221,49 @@ async def test_a_pod_that_cannot_stand_by_is_told_why_and_starts_after_the_holde
 
     await lan.remove("one")
     await lan.harness.running("two")
+    await lan.is_served_by("two")
+
+
+@extended
+async def test_a_device_that_cannot_be_muted_gets_no_role(make_harness, machine):
+    lan = Lan(await make_harness(pluginConfigs={"addressPools": {"waitSeconds": 1}}), machine)
+    harness, pool = lan.harness, {"addressFrom": {"pool": "lan"}}
+    lan.network()
+    harness.script("addressed").play(setup_device="no_link")
+    harness.apply(objects.device_class("vfio", objects.manager_is("addressed"), pool))
+    harness.apply(objects.device_class("leased", objects.manager_is("dummy"), pool | {"dhcp": True}))
+    await harness.start()
+    await lan.start("one")
+
+    lan.create("leased", networks=["leased"])
+    await lan.waits("leased", "it cannot stand by, because its link uses DHCP")
+    await lan.remove("leased")
+    lan.create("two", networks=["vfio"])
+    await lan.waits("two", "it cannot stand by, because its device is no link")
+
+    await lan.remove("one")
+    await harness.running("two")
+    await harness.until(lambda: lan.status("two").addresses is not None, "its status is written")
+    assert (lan.reservation().holders[0].pod, lan.status("two").role) == ("two", None)
+
+
+@extended
+async def test_a_bridges_port_is_dead_while_its_uplink_is(make_harness, machine):
+    lan = Lan(await make_harness(), machine)
+    ip(
+        "link add br0 up type bridge",
+        "link set data0 master br0",
+        "link set data0 down",
+        "link set data0 name eth7",
+        "link set eth7 up",
+    )
+    lan.network(type="bridge", parent="br0")
+    await lan.harness.start()
+    await lan.start("one", "two")
+    await lan.is_served_by("one")
+
+    lan.on_machine("link set eth0 down")
+    await lan.harness.until(lambda: lan.status("one").lacks_carrier, "the link is reported as dead")
+    lan.name_successor("two")
+    lan.on_machine("link set eth0 up", "address add 2001:db8::1/64 dev eth0 nodad")
     await lan.is_served_by("two")

@@ -8,7 +8,7 @@ from dragoman_addresses.pool import _failover
 from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
 from dragoman_hookspecs import AddressRole, ChooseRole, DeviceError
 
-from .test_fixed import create, end, host, item, schedule
+from .fixed import create, end, host, item, schedule
 from .world import PODS, until
 
 ACTIVE, STANDBY = AddressRole.ACTIVE, AddressRole.STANDBY

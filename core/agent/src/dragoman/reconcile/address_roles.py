@@ -83,6 +83,9 @@ class AddressRoles:
                 changed.remove(link.lease_id)
                 link.wakeup.set()
 
+        freed = [key for key in context.just_assigned if context.ledger.allocation(key) is None]
+        context.just_assigned.difference_update(freed)
+
         new = []
         for row in context.ledger.allocations():
             # A provider may give a role to a link that has been running without one.

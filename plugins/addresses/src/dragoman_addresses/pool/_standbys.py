@@ -79,8 +79,11 @@ class Standbys:
         slot = identity.fixed
         if slot is None or request.lease.assigned or not _is_movable(identity, pool):
             raise busy
-        pod, stored = self._pods.find(request), read_reservation(self._cluster, identity.blank.name)
-        if pod is None or stored is None or len(stored.holders) != 1:
+        pod = self._pods.find(request)
+        if pod is None or not (pool.failover_seconds or _standby_rules.is_of_deployment(pod)):
+            raise busy
+        stored = read_reservation(self._cluster, identity.blank.name)
+        if stored is None or len(stored.holders) != 1:
             raise busy
 
         (holder,) = stored.holders
@@ -117,8 +120,6 @@ class Standbys:
         return answer
 
     def _is_rolling_update(self, stored: Reservation, holder: Holder, pod: JsonObject) -> bool:
-        if not _standby_rules.is_of_deployment(pod):
-            return False
         old = find_pod(self._cluster, stored.namespace, holder.pod)
         return old is not None and old["metadata"]["uid"] == holder.pod_uid and _standby_rules.is_replaced_by(old, pod)
 
