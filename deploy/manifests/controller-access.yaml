@@ -93,6 +93,10 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list]
+  # Follow the readiness of a pod that has a fixed address and a standby.
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [watch]
   - apiGroups: [""]
     resources: [nodes]
     verbs: [get]

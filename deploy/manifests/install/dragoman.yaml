@@ -1266,7 +1266,8 @@ spec:
       == 0 && size(variables.added33) == 0 && size(variables.added34) == 0 && size(variables.added35)
       == 0 && size(variables.added36) == 0 && size(variables.added37) == 0 && size(variables.added38)
       == 0 && size(variables.added39) == 0 && size(variables.added40) == 0 && size(variables.added41)
-      == 0 && size(variables.added42) == 0 && size(variables.added43) == 0
+      == 0 && size(variables.added42) == 0 && size(variables.added43) == 0 && size(variables.added44)
+      == 0
     message: the Network has a mistake; 'dragoman config check' shows it
     messageExpression: (variables.added0 + variables.added1 + variables.added2 + variables.added3
       + variables.added4 + variables.added5 + variables.added6 + variables.added7 +
@@ -1278,8 +1279,8 @@ spec:
       + variables.added28 + variables.added29 + variables.added30 + variables.added31
       + variables.added32 + variables.added33 + variables.added34 + variables.added35
       + variables.added36 + variables.added37 + variables.added38 + variables.added39
-      + variables.added40 + variables.added41 + variables.added42 + variables.added43).transformList(i,
-      line, i < 5, line).join(" | ")
+      + variables.added40 + variables.added41 + variables.added42 + variables.added43
+      + variables.added44).transformList(i, line, i < 5, line).join(" | ")
   variables:
   - expression: '"  "'
     name: pluginNames
@@ -1288,10 +1289,10 @@ spec:
   - expression: 'oldObject == null ? [dyn(object).spec] : [dyn(object).spec, dyn(oldObject).spec]'
     name: specs
   - expression: '[variables.specs.map(s, [["type", "parent", "selectors", "vlan", "mtu",
-      "vfCount", "ranges", "gateways", "exclude", "stable", "fixed", "dhcp", "routes",
-      "podIfName", "namespaces", "namespaceSelector", "nodeSelector", "groupBy", "groups",
-      "allowed", "parameters", "entry", "entryList", "addressPool"]].map(known, s.map(key,
-      !(key in known), "spec.%s: is not a known key%s\n".format([key, dyn([known.filter(k,
+      "vfCount", "ranges", "gateways", "exclude", "stable", "fixed", "failoverSeconds",
+      "dhcp", "routes", "podIfName", "namespaces", "namespaceSelector", "nodeSelector",
+      "groupBy", "groups", "allowed", "parameters", "entry", "entryList", "addressPool"]].map(known,
+      s.map(key, !(key in known), "spec.%s: is not a known key%s\n".format([key, dyn([known.filter(k,
       k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near,
       size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are "
       + known.join(", "))[0])])).join(""))[0].split("\n"))].map(m, m[0].filter(line,
@@ -1436,11 +1437,17 @@ spec:
       : "spec.fixed: must be a list, not %s\n".format([x0])))[0] : "") : "").split("\n"))].map(m,
       m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
     name: added12
+  - expression: '[variables.specs.map(s, ("failoverSeconds" in s ? [s["failoverSeconds"]].map(x0,
+      (type(x0) == null_type ? "" : ((type(x0) == int || (type(x0) == string || type(x0)
+      == double) && string(x0).matches("^(-?(0|[1-9][0-9]{0,17}))$")) ? "" : "spec.failoverSeconds:
+      must be a whole number, not %s\n".format([x0]))))[0] : "").split("\n"))].map(m,
+      m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+    name: added13
   - expression: '[variables.specs.map(s, ("dhcp" in s ? [s["dhcp"]].map(x0, (((type(x0)
       == bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
       ? "" : "spec.dhcp: must be true or false, not %s\n".format([x0]))))[0] : "").split("\n"))].map(m,
       m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added13
+    name: added14
   - expression: '[variables.specs.map(s, (variables.specs.all(t, ("routes" in t && t["routes"]
       != null ? size(t["routes"]) : 0) <= 256) ? ("routes" in s ? [s["routes"]].map(x0,
       (type(x0) == list ? x0.map(v1, (type(v1) == map ? [[["destination", "gateway",
@@ -1469,14 +1476,14 @@ spec:
       must be an object, not %s\n".format([v1]))).join("") : "spec.routes: must be a
       list, not %s\n".format([x0])))[0] : "") : "").split("\n"))].map(m, m[0].filter(line,
       line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added14
+    name: added15
   - expression: '[variables.specs.map(s, ("podIfName" in s && s["podIfName"] != "" ?
       [s["podIfName"]].map(x0, (((type(x0) == string) && x0.matches("^[!-~]{1,15}$")
       && !x0.matches("[/:%]|^(lo|all|default|[.][.]?)$") ? "" : "spec.podIfName: must
       be an interface name of at most 15 characters, without /, : and %%, and not lo,
       not %s\n".format([x0]))))[0] : "").split("\n"))].map(m, m[0].filter(line, line
       != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added15
+    name: added16
   - expression: '[variables.specs.map(s, (variables.specs.all(t, ("namespaces" in t
       && t["namespaces"] != null ? size(t["namespaces"]) : 0) <= 1024) ? ("namespaces"
       in s ? [s["namespaces"]].map(x0, (type(x0) == list ? x0.map(v1, (((type(v1) ==
@@ -1484,7 +1491,7 @@ spec:
       must be the name of a namespace, not %s\n".format([v1])))).join("") : "spec.namespaces:
       must be a list, not %s\n".format([x0])))[0] : "") : "").split("\n"))].map(m, m[0].filter(line,
       line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added16
+    name: added17
   - expression: '[variables.specs.map(s, ("namespaceSelector" in s ? [s["namespaceSelector"]].map(x0,
       (type(x0) == null_type ? "" : type(x0) == map ? [[["matchLabels", "matchExpressions"]].map(known,
       x0.map(key, !(key in known), "spec.namespaceSelector.%s: is not a known key%s\n".format([key,
@@ -1514,7 +1521,7 @@ spec:
       must be a list, not %s\n".format([x1])))[0] : "")].join("") : "spec.namespaceSelector:
       must be an object, not %s\n".format([x0])))[0] : "").split("\n"))].map(m, m[0].filter(line,
       line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added17
+    name: added18
   - expression: '[variables.specs.map(s, ("nodeSelector" in s ? [s["nodeSelector"]].map(x0,
       (type(x0) == null_type ? "" : type(x0) == map ? [[["matchLabels", "matchExpressions"]].map(known,
       x0.map(key, !(key in known), "spec.nodeSelector.%s: is not a known key%s\n".format([key,
@@ -1544,12 +1551,12 @@ spec:
       must be a list, not %s\n".format([x1])))[0] : "")].join("") : "spec.nodeSelector:
       must be an object, not %s\n".format([x0])))[0] : "").split("\n"))].map(m, m[0].filter(line,
       line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added18
+    name: added19
   - expression: '[variables.specs.map(s, ("groupBy" in s && s["groupBy"] != "" ? [s["groupBy"]].map(x0,
       ((type(x0) == string ? "" : "spec.groupBy: must be a string, not %s\n".format([x0]))))[0]
       : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line
       in m[1])))[0]'
-    name: added19
+    name: added20
   - expression: '[variables.specs.map(s, (variables.specs.all(t, ("groups" in t && t["groups"]
       != null ? size(t["groups"]) : 0) <= 64) ? ("groups" in s ? [s["groups"]].map(x0,
       (type(x0) == list ? x0.map(v1, (type(v1) == map ? [[["values", "parent", "ranges",
@@ -1582,31 +1589,31 @@ spec:
       be an object, not %s\n".format([v1]))).join("") : "spec.groups: must be a list,
       not %s\n".format([x0])))[0] : "") : "").split("\n"))].map(m, m[0].filter(line,
       line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added20
+    name: added21
   - expression: '[variables.specs.map(s, ("allowed" in s ? [s["allowed"]].map(x0, (type(x0)
       == map ? "" : "spec.allowed: must be an object, not %s\n".format([x0])))[0] :
       "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line
       in m[1])))[0]'
-    name: added21
+    name: added22
   - expression: '[variables.specs.map(s, ("parameters" in s ? [s["parameters"]].map(x0,
       (type(x0) == map ? "" : "spec.parameters: must be an object, not %s\n".format([x0])))[0]
       : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line
       in m[1])))[0]'
-    name: added22
+    name: added23
   - expression: '[variables.specs.map(s, ("entry" in s ? [s["entry"]].map(x0, (type(x0)
       == map ? "" : "spec.entry: must be an object, not %s\n".format([x0])))[0] : "").split("\n"))].map(m,
       m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added23
+    name: added24
   - expression: '[variables.specs.map(s, ("entryList" in s && s["entryList"] != "" ?
       [s["entryList"]].map(x0, ((type(x0) == string ? "" : "spec.entryList: must be
       a string, not %s\n".format([x0]))))[0] : "").split("\n"))].map(m, m[0].filter(line,
       line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added24
+    name: added25
   - expression: '[variables.specs.map(s, ("addressPool" in s ? [s["addressPool"]].map(x0,
       (type(x0) == map ? "" : "spec.addressPool: must be an object, not %s\n".format([x0])))[0]
       : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line
       in m[1])))[0]'
-    name: added25
+    name: added26
   - expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type
       in ["macvlan"] ? [("parentIfName" in s["entry"] ? "spec.entry.parentIfName: write
       spec.parent instead\n" : ""), ("selectors" in s["entry"] ? [s["entry"]["selectors"]].map(x0,
@@ -1688,7 +1695,7 @@ spec:
       size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are "
       + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m,
       m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added26
+    name: added27
   - expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type
       in ["ipvlan"] ? [("parentIfName" in s["entry"] ? "spec.entry.parentIfName: write
       spec.parent instead\n" : ""), ("selectors" in s["entry"] ? [s["entry"]["selectors"]].map(x0,
@@ -1769,7 +1776,7 @@ spec:
       size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are "
       + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m,
       m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added27
+    name: added28
   - expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type
       in ["vlan"] ? [("parentIfName" in s["entry"] ? "spec.entry.parentIfName: write
       spec.parent instead\n" : ""), ("selectors" in s["entry"] ? [s["entry"]["selectors"]].map(x0,
@@ -1844,7 +1851,7 @@ spec:
       size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are "
       + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m,
       m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added28
+    name: added29
   - expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type
       in ["bridge"] ? [("name" in s["entry"] ? [s["entry"]["name"]].map(x0, (type(x0)
       == null_type ? "" : (type(x0) == string ? "" : "spec.entry.name: must be a string,
@@ -1872,7 +1879,7 @@ spec:
       " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0]].join("")
       : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1
       && line in m[1])))[0]'
-    name: added29
+    name: added30
   - expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type
       in ["sriov"] ? [("name" in s["entry"] ? [s["entry"]["name"]].map(x0, (type(x0)
       == null_type ? "" : (type(x0) == string ? "" : "spec.entry.name: must be a string,
@@ -1953,7 +1960,7 @@ spec:
       " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0]].join("")
       : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1
       && line in m[1])))[0]'
-    name: added30
+    name: added31
   - expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type
       in ["netdev"] ? [("ifNames" in s["entry"] ? [s["entry"]["ifNames"]].map(x0, (type(x0)
       == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1) == null_type ? ""
@@ -2011,7 +2018,7 @@ spec:
       size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are "
       + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m,
       m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added31
+    name: added32
   - expression: '[variables.specs.map(s, ("selectors" in s && s["selectors"] != null
       ? (s.type in ["macvlan", "ipvlan", "vlan", "sriov"] ? [s["selectors"]].map(x0,
       (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1) == null_type
@@ -2054,7 +2061,7 @@ spec:
       : "")].join("") : "spec.selectors: must be an object, not %s\n".format([v1]))).join("")
       : "spec.selectors: must be a list, not %s\n".format([x0])))[0] : "") : "").split("\n"))].map(m,
       m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added32
+    name: added33
   - expression: '[variables.specs.map(s, ("selectors" in s && s["selectors"] != null
       ? (s.type in ["netdev"] ? [s["selectors"]].map(x0, (type(x0) == null_type ? ""
       : type(x0) == list ? x0.map(v1, (type(v1) == null_type ? "" : type(v1) == map
@@ -2110,7 +2117,7 @@ spec:
       not %s\n".format([v1]))).join("") : "spec.selectors: must be a list, not %s\n".format([x0])))[0]
       : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1
       && line in m[1])))[0]'
-    name: added33
+    name: added34
   - expression: '[variables.specs.map(s, ("addressPool" in s && s["addressPool"] !=
       null ? [("ranges" in s["addressPool"] ? "spec.addressPool.ranges: write spec.ranges
       instead\n" : ""), ("groupBy" in s["addressPool"] ? "spec.addressPool.groupBy:
@@ -2150,7 +2157,7 @@ spec:
       " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0]].join("")
       : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line
       in m[1])))[0]'
-    name: added34
+    name: added35
   - expression: '[variables.specs.map(s, ("allowed" in s && s["allowed"] != null ? [s["allowed"]].map(x0,
       (type(x0) == null_type ? "" : type(x0) == map ? x0.map(k1, [x0[k1]].map(x2, (type(x2)
       == null_type ? "" : type(x2) == map ? [[["values", "min", "max", "within", "required"]].map(known,
@@ -2183,7 +2190,7 @@ spec:
       x2])))[0]).join("") : "spec.allowed: must be an object, not %s\n".format([x0])))[0]
       : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line
       in m[1])))[0]'
-    name: added35
+    name: added36
   - expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null
       ? [("podIfName" in s["parameters"] ? "spec.parameters.podIfName: write spec.podIfName
       instead\n" : ""), ("vlan" in s["parameters"] ? "spec.parameters.vlan: write spec.vlan
@@ -2500,7 +2507,7 @@ spec:
       spec.allowed instead\n" : ""), ("locked" in s["parameters"] ? "spec.parameters.locked:
       write spec.allowed instead\n" : "")].join("") : "").split("\n"))].map(m, m[0].filter(line,
       line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added36
+    name: added37
   - expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null
       ? (s.type in ["macvlan", "ipvlan", "vlan"] ? [[["podIfName", "vlan", "mtu", "mac",
       "addresses", "routes", "interfaceSysctlIPv4", "interfaceSysctlIPv6", "inherit",
@@ -2520,7 +2527,7 @@ spec:
       ? "" : "spec.parameters.parentRdma: must be true or false, not %s\n".format([x0]))))[0]
       : "")].join("") : "") : "").split("\n"))].map(m, m[0].filter(line, line != ""
       && !(size(m) > 1 && line in m[1])))[0]'
-    name: added37
+    name: added38
   - expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null
       ? (s.type in ["bridge"] ? [[["podIfName", "vlan", "mtu", "mac", "addresses", "routes",
       "interfaceSysctlIPv4", "interfaceSysctlIPv6", "inherit", "addressFrom", "rules",
@@ -2574,7 +2581,7 @@ spec:
       ? "" : "spec.parameters.leaveDown: must be true or false, not %s\n".format([x0]))))[0]
       : "")].join("") : "") : "").split("\n"))].map(m, m[0].filter(line, line != ""
       && !(size(m) > 1 && line in m[1])))[0]'
-    name: added38
+    name: added39
   - expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null
       ? (s.type in ["sriov"] ? [[["podIfName", "vlan", "mtu", "mac", "addresses", "routes",
       "interfaceSysctlIPv4", "interfaceSysctlIPv6", "inherit", "addressFrom", "rules",
@@ -2632,7 +2639,7 @@ spec:
       ? "" : "spec.parameters.guid: must be a GUID of eight bytes such as 02:00:00:00:00:00:00:01,
       not %s\n".format([x0]))))[0] : "")].join("") : "") : "").split("\n"))].map(m,
       m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added39
+    name: added40
   - expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null
       ? (s.type in ["netdev"] ? [[["podIfName", "vlan", "mtu", "mac", "addresses", "routes",
       "interfaceSysctlIPv4", "interfaceSysctlIPv6", "inherit", "addressFrom", "rules",
@@ -2657,7 +2664,7 @@ spec:
       ? "" : "spec.parameters.needVhostNet: must be true or false, not %s\n".format([x0]))))[0]
       : "")].join("") : "") : "").split("\n"))].map(m, m[0].filter(line, line != ""
       && !(size(m) > 1 && line in m[1])))[0]'
-    name: added40
+    name: added41
   - expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null
       ? (s.type in ["macvlan", "ipvlan", "vlan", "bridge", "sriov", "netdev"] && "linkPlugins"
       in s["parameters"] && type(s["parameters"]["linkPlugins"]) == map ? [("nodeAccess"
@@ -2741,7 +2748,7 @@ spec:
       not %s\n".format([x1]))))[0] : "")].join("") : "spec.parameters.linkPlugins.rdma:
       must be an object, not %s\n".format([x0])))[0] : "")].join("") : "") : "").split("\n"))].map(m,
       m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added41
+    name: added42
   - expression: '[variables.specs.map(s, [(s.type == "" ? "spec.type: must be one of
       macvlan, ipvlan, vlan, bridge, sriov, netdev, or the key of a plugin''s manager\n"
       : ""), (string(s.type).lowerAscii().replace("-", "").replace("_", "").matches("^(.?acvlan|.macvlan|amcvlan|m.?cvlan|m.acvlan|ma.?vlan|ma.cvlan|mac.?lan|mac.vlan|maclvan|macv.?an|macv.lan|macvaln|macvl.?n|macvl.an|macvla.?|macvla.n|macvlan|macvlan.|macvlan.?|macvlna|mavclan|mcavlan)$")
@@ -2818,11 +2825,19 @@ spec:
       [dyn(null), dyn(""), dyn([]), dyn({})])) && (("groups" in s && !(s["groups"] in
       [dyn(null), dyn(""), dyn([]), dyn({})])) && s.groups.exists(r, "ranges" in r &&
       !(r["ranges"] in [dyn(null), dyn([])]))) ? "spec.fixed: cannot be combined with
-      ranges in groups\n" : ""), (("podIfName" in s && !(s["podIfName"] in [dyn(null),
-      dyn(""), dyn([]), dyn({})])) && s.podIfName == "eth0" ? "spec.podIfName: every
-      pod has eth0 already; choose another name\n" : ""), (!("podIfName" in s && !(s["podIfName"]
-      in [dyn(null), dyn(""), dyn([]), dyn({})])) && (size(variables.name) > 15 || variables.name
-      in ["eth0", "lo", "all", "default"]) ? "spec.podIfName: is required, because the
+      ranges in groups\n" : ""), (("failoverSeconds" in s && !(s["failoverSeconds"]
+      in [dyn(null), dyn(""), dyn([]), dyn({})])) && type(s.failoverSeconds) != list
+      && type(s.failoverSeconds) != map && string(s.failoverSeconds).matches("^-?[0-9]+$")
+      && (double(s.failoverSeconds) < 1.0 || double(s.failoverSeconds) > 3600.0) ? "spec.failoverSeconds:
+      must be between 1 and 3600; for no failover, remove the key\n" : ""), (("failoverSeconds"
+      in s && !(s["failoverSeconds"] in [dyn(null), dyn(""), dyn([]), dyn({})])) &&
+      !("fixed" in s && !(s["fixed"] in [dyn(null), dyn(""), dyn([]), dyn({})])) ? "spec.failoverSeconds:
+      needs fixed, because only fixed addresses fail over; add an item, or remove the
+      key\n" : ""), (("podIfName" in s && !(s["podIfName"] in [dyn(null), dyn(""), dyn([]),
+      dyn({})])) && s.podIfName == "eth0" ? "spec.podIfName: every pod has eth0 already;
+      choose another name\n" : ""), (!("podIfName" in s && !(s["podIfName"] in [dyn(null),
+      dyn(""), dyn([]), dyn({})])) && (size(variables.name) > 15 || variables.name in
+      ["eth0", "lo", "all", "default"]) ? "spec.podIfName: is required, because the
       Network''s name is reserved or has more than 15 characters\n" : ""), ("ranges"
       in s && s.ranges == [] && !(("dhcp" in s && !(s["dhcp"] in [dyn(null), dyn(""),
       dyn([]), dyn({})])) && string(s["dhcp"]).matches("(?i)^(true|yes|on|1)$")) &&
@@ -2836,7 +2851,7 @@ spec:
       && s.ranges.exists(r, !r.contains(":")) ? "spec.ranges: an IPv4 range cannot be
       combined with dhcp; remove one of them\n" : "")].join("").split("\n"))].map(m,
       m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-    name: added42
+    name: added43
   - expression: '[variables.specs.map(s, (("gateways" in s && !(s["gateways"] in [dyn(null),
       dyn(""), dyn([]), dyn({})])) && !(("groups" in s && !(s["groups"] in [dyn(null),
       dyn(""), dyn([]), dyn({})])) && s.groups.exists(r, "ranges" in r && !(r["ranges"]
@@ -2845,7 +2860,7 @@ spec:
       || cidr(c).containsIP(g)))), "spec.gateways: %s is in none of the ranges\n".format([g])).join("")
       : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line
       in m[1])))[0]'
-    name: added43
+    name: added44
 ---
 # Source: dragoman/templates/network-admission.yaml
 apiVersion: admissionregistration.k8s.io/v1

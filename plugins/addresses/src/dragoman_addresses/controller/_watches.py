@@ -19,6 +19,7 @@ from typing import Any
 import msgspec
 
 from dragoman_addresses.controller import claims
+from dragoman_addresses.controller._link_roles import FixedLink, fixed_links
 from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
 from dragoman_addresses.pool.blocks import network_of
 from dragoman_addresses.spec import BLOCKS, POOLS, Pool, StoredPool
@@ -86,6 +87,7 @@ class ClaimRecord:
     """
     pools: tuple[str, ...]
     """The AddressPools that the unreported addresses may be from. Empty if ``unreported`` is."""
+    fixed_links: tuple[FixedLink, ...] = ()
 
 
 class Watches:
@@ -143,7 +145,7 @@ class Watches:
         """Read a ResourceClaim. Returns None for a claim that has neither reported nor unreported addresses."""
         unreported = claims.unreported_nodes(body)
         pools = claims.named_pools(body) if unreported else ()
-        record = ClaimRecord(claims.usages(body, self._network), shared(unreported), pools)
+        record = ClaimRecord(claims.usages(body, self._network), shared(unreported), pools, fixed_links(body))
         return record if record.usages or record.unreported else None
 
     def _network(self, pool: str) -> str:

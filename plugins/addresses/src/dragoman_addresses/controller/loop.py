@@ -16,6 +16,7 @@ from dragoman_hookspecs import Context, Problem, RunController, hookimpl
 lazy from dragoman_addresses.controller._accounting import Accounting
 lazy from dragoman_addresses.controller._dead_nodes import DeadNodes
 lazy from dragoman_addresses.controller._duplicates import Duplicates
+lazy from dragoman_addresses.controller._failover.reconciler import Failovers
 lazy from dragoman_addresses.controller._fixed_uses import FixedUses
 lazy from dragoman_addresses.controller._ipam_claims import IpamClaims
 lazy from dragoman_addresses.controller._last_uses import LastUses
@@ -55,13 +56,14 @@ class AddressController:
         dead_nodes = DeadNodes(cluster, self._context, watches, self._settings.grace_seconds)
         ipam_claims = IpamClaims(controllers.RepairLimiter(cluster), self._context, watches)
         entries = KeptEntries(cluster, self._context_of(KeptEntries), watches)
+        failovers = Failovers(cluster, self._context, watches)
 
-        collectors = (accounting, duplicates, RoleCounts(watches))
+        collectors = (accounting, duplicates, failovers, RoleCounts(watches))
         request.metrics(lambda: "".join(generate_latest(part).decode() for part in collectors))
         queues: list[controllers.WorkQueue[Any]] = [*accounting.queues, *duplicates.queues, *restored.queues]
         queues += (*reservations.queues, *dead_nodes.queues, *ipam_claims.queues, *entries.queues)
-        queues += (last_uses.queue, fixed_uses.queue, outside_pool.queue)
-        with closing(accounting), closing(ipam_claims), closing(entries):
+        queues += (last_uses.queue, fixed_uses.queue, outside_pool.queue, failovers.queue)
+        with closing(accounting), closing(ipam_claims), closing(entries), closing(failovers):
             controllers.run(request.stopped, watches.informers, queues)
 
     def _context_of(self, part: object) -> Context:

@@ -63,10 +63,8 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
                 continue
             yield from (Consequence(text=text) for text in cluster.rivals(network))
             if name in before:
-                old, new = (
-                    _full_spec(before[name], request.objects_before),
-                    _full_spec(after[name], request.objects_after),
-                )
+                old = _full_spec(before[name], request.objects_before)
+                new = _full_spec(after[name], request.objects_after)
                 yield from (Consequence(text=text) for text in _edit(network, old, new))
             obstacles = (text for link in network.links for text in cluster.obstacles(link))
             grouping = cluster.grouping(network, before.get(name))

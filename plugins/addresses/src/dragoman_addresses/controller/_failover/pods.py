@@ -1,0 +1,112 @@
+"""Reads the readiness of holders and standbys.
+
+Only a holder that has a standby is watched, by its name. Standbys are read once it has failed. So the cost depends on
+neither the size of a namespace nor the number of standbys, and a cluster without failover pays nothing.
+"""
+
+import threading
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from dragoman_addresses.pool._pods import find_pod, has_ended
+from dragoman_addresses.pool.cache import ANY_REFUSAL
+from dragoman_hookspecs import Cluster, JsonObject, api_path
+from dragoman_kit.controllers import Informer
+from dragoman_kit.json_access import object_at, objects_at, text_at
+
+
+class PodRef(NamedTuple):
+    """One pod. Another may get its name."""
+
+    namespace: str
+    name: str
+    uid: str
+
+    @property
+    def reference(self) -> JsonObject:
+        """It as the subject of an event."""
+        return {"apiVersion": "v1", "kind": "Pod", "namespace": self.namespace, "name": self.name, "uid": self.uid}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PodState:
+    """What decides whether a pod can serve. The defaults are those of a pod that is gone."""
+
+    is_ready: bool = False
+    is_terminating: bool = True
+    is_crashing: bool = False
+    """Whether a container that was restarted before is down again."""
+    created: str = ""
+
+    @classmethod
+    def of(cls, body: JsonObject | None, uid: str) -> PodState:
+        """Read the pod with this UID from the object that has its name."""
+        if body is None or body["metadata"]["uid"] != uid or has_ended(body):
+            return cls()
+
+        is_terminating = "deletionTimestamp" in body["metadata"]
+        conditions = {each.get("type"): each.get("status") for each in objects_at(body, "status", "conditions")}
+        restarted = (each for each in objects_at(body, "status", "containerStatuses") if each.get("restartCount"))
+        return cls(
+            is_ready=conditions.get("Ready") == "True" and not is_terminating,
+            is_terminating=is_terminating,
+            is_crashing=any("running" not in object_at(container, "state") for container in restarted),
+            created=text_at(body, "metadata", "creationTimestamp"),
+        )
+
+
+def read_pod(cluster: Cluster, pod: PodRef) -> PodState:
+    """Read a pod from the API server. Raises ``DragomanError``."""
+    return PodState.of(find_pod(cluster, pod.namespace, pod.name), pod.uid)
+
+
+class HolderPods:
+    """The watch of one pod for each reservation. ``changed`` is called with the reservation's name. Thread-safe."""
+
+    def __init__(self, cluster: Cluster, changed: Callable[[str], object]) -> None:
+        self._cluster = cluster
+        self._changed = changed
+        self._lock = threading.Lock()
+        self._is_closed = False
+        self._watches: dict[str, tuple[PodRef, Informer[PodState]]] = {}
+
+    def watch(self, reservation: str, pod: PodRef) -> PodState | None:
+        """Watch this pod instead of an earlier one. Returns None while the watch is starting or refused."""
+        with self._lock:
+            if self._is_closed:
+                return None
+            watched, informer = self._watches.get(reservation, (None, None))
+            if informer is None or informer.error or watched != pod:
+                if informer:
+                    informer.stop()
+                informer = self._start(reservation, pod)
+
+        if not informer.synced or informer.refusal:
+            return None
+        return informer.get(f"{pod.namespace}/{pod.name}") or PodState()
+
+    def forget(self, reservation: str) -> None:
+        """Stop the watch for a reservation, if it has one."""
+        with self._lock:
+            if watch := self._watches.pop(reservation, None):
+                watch[1].stop()
+
+    def close(self) -> None:
+        """Stop all watches."""
+        with self._lock:
+            self._is_closed = True
+            for _, informer in self._watches.values():
+                informer.stop()
+
+    def _start(self, reservation: str, pod: PodRef) -> Informer[PodState]:
+        informer = Informer(
+            self._cluster,
+            api_path("/api/v1/namespaces", pod.namespace, "pods", fields={"metadata.name": pod.name}),
+            transform=lambda body: PodState.of(body, pod.uid),
+            on_change=lambda *_: self._changed(reservation),
+            tolerate=ANY_REFUSAL,
+        )
+        self._watches[reservation] = pod, informer
+        informer.start()
+        return informer
