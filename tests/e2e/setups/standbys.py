@@ -67,9 +67,9 @@ class Lan:
         self.harness.delete_pod(name)
         await self.harness.ended(name)
 
-    def set_ready(self, name):
+    def set_ready(self, name, *, ready=True):
         pod = self.harness.api.get("pods", name, "default")
-        pod["status"]["conditions"] = [{"type": "Ready", "status": "True"}]
+        pod["status"]["conditions"] = [{"type": "Ready", "status": str(ready)}]
         self.harness.api.update_status(pod)
 
     # --- the reservation and the claims ---------------------------------------------------------------------------
