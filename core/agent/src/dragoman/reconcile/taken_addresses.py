@@ -31,6 +31,7 @@ from dragoman_hookspecs import (
     ProbeAttempt,
     ProbeUnfinished,
 )
+from dragoman_kit.pools import kinds
 
 MAX_REPLACEMENTS: Final = 3
 PAUSE_SECONDS: Final = 300.0
@@ -142,7 +143,7 @@ class TakenAddresses:
         if not (taken.keys() <= _assigned(row) and taken.keys().isdisjoint(_requested(row))):
             raise self._wait(progress, f"{waits}; or ask for another")
 
-        waits += f"; to get another, change its fixed address, or exclude it from {_source(row)} and recreate the pod"
+        waits += f"; to get another, {_how_to_change(row, taken)}"
         try:
             replaced = await self._assign(row, taken)
         except DragomanError as error:
@@ -196,6 +197,14 @@ def _assigned(row: AllocationRow) -> set[str]:
 
 def _requested(row: AllocationRow) -> set[str]:
     return _ips(row.parameters.get("requestedAddresses", ()))
+
+
+def _how_to_change(row: AllocationRow, taken: Iterable[str]) -> str:
+    """Return the edit that gives the pod another address. Excluding a fixed one would do nothing."""
+    state = row.addresses.state if row.addresses else {}
+    if any(kinds.address_kind(state, address) == kinds.FIXED for address in taken):
+        return f"change its fixed address in {_source(row)}"
+    return f"exclude it from {_source(row)} and recreate the pod"
 
 
 def _source(row: AllocationRow) -> str:
