@@ -21,6 +21,7 @@ from dragoman_kit import schema
 NONE: Final = '""'
 """The expression for a value that cannot be wrong."""
 _MAX_LISTED_KEYS: Final = 32
+_BATCH_LENGTH: Final = 2500
 _UNUSUAL: Final = json.dumps("(?i)[^0-9a-f:./ -]|^[0:]+ffff:|/0[0-9]")
 """Matches words such as ``default``, and the spellings of addresses that only Python reads, such as ``/024``."""
 
@@ -65,6 +66,19 @@ def joined(parts: Iterable[str]) -> str:
     """Return the expression for the mistakes of all parts."""
     kept = [part for part in parts if part != NONE] or [NONE]
     return kept[0] if len(kept) == 1 else f'[{", ".join(kept)}].join("")'
+
+
+def in_batches(parts: Iterable[str]) -> list[str]:
+    """Return short expressions for the mistakes of all parts, in the same order.
+
+    The time that the API server takes to check an expression's types grows faster than the square of its length.
+    """
+    batches: list[list[str]] = [[]]
+    for part in parts:
+        if batches[-1] and sum(map(len, batches[-1])) + len(part) > _BATCH_LENGTH:
+            batches.append([])
+        batches[-1].append(part)
+    return [joined(batch) for batch in batches]
 
 
 def mistakes(hint: Any, place: Place) -> str:

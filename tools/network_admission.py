@@ -8,15 +8,17 @@ Each check lists its mistakes in the new spec and in the stored one, and only ad
 none of these rules: it would refuse a whole stored list for the sake of one old item, and must keep unknown keys.
 """
 
+import itertools
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
+from operator import itemgetter
 from types import GenericAlias
 from typing import Any, Final, cast
 
 import admission
 import yaml
-from cel_mistakes import NONE, Place, fields, joined, mistakes, unknown_keys, when
+from cel_mistakes import NONE, Place, fields, in_batches, joined, mistakes, unknown_keys, when
 
 from dragoman.model.claims import link_plugins
 from dragoman.model.claims.policy import Policy
@@ -133,19 +135,30 @@ def render() -> str:
         "specs": "oldObject == null ? [dyn(object).spec] : [dyn(object).spec, dyn(oldObject).spec]",
     }
     validations = [*_size_validations(), *_dropped_null_validations(), _name_validation()]
-    checks = {f"added{number}": found for number, found in enumerate(each for each in _checks() if each != NONE)}
-    for name, found in checks.items():
-        # Of the lines for the new spec, keep those that the stored spec lacks.
-        variables[name] = (
-            f'[variables.specs.map(s, {found}.split("\\n"))]'
-            '.map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-        )
-    added = [f"variables.{name}" for name in checks]
-    # CEL's && yields false if any operand does, even if another one exceeds its cost limit.
-    shown = f"({' + '.join(added)}).transformList(i, line, i < {_SHOWN_MISTAKES}, line)"
+    conditions, lists = [], []
+    numbers = itertools.count()
+    for key, checks in itertools.groupby((check for check in _checks() if check[1] != NONE), key=itemgetter(0)):
+        added = []
+        for _, found in checks:
+            name = f"added{next(numbers)}"
+            # Of the lines for the new spec, keep those that the stored spec lacks.
+            variables[name] = (
+                f'[variables.specs.map(s, {found}.split("\\n"))]'
+                '.map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+            )
+            added.append(f"variables.{name}")
+
+        # CEL's && yields false if any operand does, even if another one exceeds its cost limit.
+        condition, lines = " && ".join(f"size({each}) == 0" for each in added), " + ".join(added)
+        # Each variable that is read slows every write of a Network, so those of an absent key are skipped.
+        is_present = f'"{key}" in variables.specs[0]'
+        conditions.append(f"(!({is_present}) || {condition})" if key else condition)
+        lists.append(f"({is_present} ? {lines} : [])" if key else lines)
+
+    shown = f"({' + '.join(lists)}).transformList(i, line, i < {_SHOWN_MISTAKES}, line)"
     validations.append(
         {
-            "expression": " && ".join(f"size({each}) == 0" for each in added),
+            "expression": " && ".join(conditions),
             "messageExpression": f'{shown}.join(" | ")',
             "message": "the Network has a mistake; 'dragoman config check' shows it",
         }
@@ -158,22 +171,25 @@ def render() -> str:
     return "# Written by tools/docs.py. Do not edit.\n" + yaml.safe_dump(content, width=110, sort_keys=False)
 
 
-def _checks() -> Iterator[str]:
-    """Yield the expressions for the mistakes of the spec ``s``. Each has its own limits of length and cost."""
-    yield unknown_keys(schema.keys(NetworkSpec), _SPEC)
-    yield joined(_empty_values())
+def _checks() -> Iterator[tuple[str, str]]:
+    """Yield the expressions for the mistakes of the spec ``s``. Each has its own limits of length and cost.
+
+    Each follows the key without which it finds nothing, or "" if it is always evaluated.
+    """
+    yield "", unknown_keys(schema.keys(NetworkSpec), _SPEC)
+    yield "", joined(_empty_values())
     for key, found in fields(NetworkSpec, _SPEC).items():
         # A list above its limit is not read, in either spec.
-        yield (
-            when(f"variables.specs.all(t, {_size('t', key)} <= {MAX_ITEMS[key]})", found) if key in MAX_ITEMS else found
-        )
+        is_short = f"variables.specs.all(t, {_size('t', key)} <= {MAX_ITEMS.get(key)})"
+        yield "", when(is_short, found) if key in MAX_ITEMS else found
     for key, found in _passed_through():
-        yield when(f'"{key}" in s && s["{key}"] != null', found)
+        yield key, when(f'"{key}" in s && s["{key}"] != null', found)
 
-    yield joined(when(wrong, _SPEC.field(key).line(message)) for key, wrong, message in _RULES)
+    yield "", joined(when(wrong, _SPEC.field(key).line(message)) for key, wrong, message in _RULES)
     gateway = _SPEC.field("gateways").line("%s is in none of the ranges", "g")
+    outside = f's.gateways.map(g, !{_IN_RANGES}, {gateway}).join("")'
     # A gateway may also serve the range of a group. The controller checks that.
-    yield when(f"{_has('gateways')} && !{_GROUPS_HAVE_RANGES}", f's.gateways.map(g, !{_IN_RANGES}, {gateway}).join("")')
+    yield "gateways", when(f"{_has('gateways')} && !{_GROUPS_HAVE_RANGES}", outside)
 
 
 def _restricting_keys() -> Iterator[tuple[str, list[Any]]]:
@@ -249,11 +265,13 @@ def _passed_through() -> Iterator[tuple[str, str]]:
         )
         # The entry of a whole NIC is itself a selector.
         hint = GenericAlias(tuple, (cls, ...)) if name == "netdev" else hints.get("pfs") or hints.get("selectors", Any)
-        of_selectors[name] = mistakes(hint, selectors)
+        of_selectors[name] = [mistakes(hint, selectors)]
 
     yield from (("entry", found) for found in _by_type(of_entries))
     yield from (("selectors", found) for found in _by_type(of_selectors))
-    yield "addressPool", _object(schema.field_types(PoolSpec), pool, SHORT_FORMS["addressPool"])
+    yield from (
+        ("addressPool", found) for found in _object(schema.field_types(PoolSpec), pool, SHORT_FORMS["addressPool"])
+    )
     yield "allowed", mistakes(schema.field_types(Policy)["allowed"], allowed)
     of_links = {each.type: each.parameters or Any for each in admission.nameable_link_plugins(plugins)}
     yield from (("parameters", found) for found in _parameters(standard, of_links))
@@ -263,22 +281,22 @@ def _parameters(managers: Mapping[str, DeviceManager], of_links: Mapping[str, An
     """Yield the expressions for ``parameters``. Other managers, and other link plugins, may take any key."""
     place = replace(_SPEC.field("parameters"), parameter="", is_merged=True)
     common = {key: hint for key, hint in schema.field_types(Parameters).items() if key != "own"}
-    yield joined(_keys(common, place, SHORT_FORMS["parameters"]))
+    yield from in_batches(_keys(common, place, SHORT_FORMS["parameters"]))
 
     of_types = {}
     for name, manager in managers.items():
         own = schema.field_types(cast("type", manager.parameters)) if manager.parameters else {}
         known = dict.fromkeys([*common, *schema.keys(Policy), link_plugins.KEY, *own])
-        of_types[name] = joined([unknown_keys(known, place), *_keys(own, place, {})])
+        of_types[name] = in_batches([unknown_keys(known, place), *_keys(own, place, {})])
     yield from _by_type(of_types)
 
     links = place.field(link_plugins.KEY)
     has_links = f'"{link_plugins.KEY}" in {place.value} && type({links.value}) == map'
-    yield when(f"{_STANDARD} && {has_links}", joined(_keys(of_links, links, {})))
+    yield from (when(f"{_STANDARD} && {has_links}", found) for found in in_batches(_keys(of_links, links, {})))
 
 
-def _object(hints: Mapping[str, Any], place: Place, short_forms: Mapping[str, str]) -> str:
-    return joined([*_keys(hints, place, short_forms), unknown_keys(hints, place)])
+def _object(hints: Mapping[str, Any], place: Place, short_forms: Mapping[str, str]) -> list[str]:
+    return in_batches([*_keys(hints, place, short_forms), unknown_keys(hints, place)])
 
 
 def _keys(hints: Mapping[str, Any], place: Place, short_forms: Mapping[str, str]) -> Iterator[str]:
@@ -291,9 +309,11 @@ def _keys(hints: Mapping[str, Any], place: Place, short_forms: Mapping[str, str]
         yield when(f'"{key}" in {place.value}', found)
 
 
-def _by_type(found: Mapping[str, str]) -> list[str]:
-    """Restrict each expression to its type of Network. Types with the same expression share it."""
-    types: dict[str, list[str]] = {}
-    for name, expression in found.items():
-        types.setdefault(expression, []).append(name)
-    return [when(f"s.type in {json.dumps(names)}", expression) for expression, names in types.items()]
+def _by_type(found: Mapping[str, Sequence[str]]) -> Iterator[str]:
+    """Restrict the expressions to their type of Network. Types with the same one in the same position share it."""
+    for position in range(max(map(len, found.values()))):
+        types: dict[str, list[str]] = {}
+        for name, expressions in found.items():
+            if position < len(expressions):
+                types.setdefault(expressions[position], []).append(name)
+        yield from (when(f"s.type in {json.dumps(names)}", expression) for expression, names in types.items())

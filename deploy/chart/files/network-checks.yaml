@@ -259,176 +259,10 @@ variables:
     "spec.addressPool: must be an object, not %s\n".format([x0])))[0] : "").split("\n"))].map(m, m[0].filter(line,
     line != "" && !(size(m) > 1 && line in m[1])))[0]'
 - name: added27
-  expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["macvlan"] ? [("parentIfName"
-    in s["entry"] ? "spec.entry.parentIfName: write spec.parent instead\n" : ""), ("selectors" in s["entry"] ? [s["entry"]["selectors"]].map(x0,
-    (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1) == null_type ? "" : type(v1) == map ?
-    [[["ifNames", "drivers", "vendorIDs", "deviceIDs", "pciAddrs", "macs", "defaultRoute"]].map(known, v1.map(key,
-    !(key in known) && v1[key] != null, "spec.entry.selectors.%s: is not a known key%s\n".format([key, dyn([known.filter(k,
-    k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean
-    " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0], ("ifNames" in v1 ? [v1["ifNames"]].map(x2,
-    (type(x2) == null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : (type(v3) == string
-    ? "" : "spec.entry.selectors.ifNames: must be a string, not %s\n".format([v3])))).join("") : "spec.entry.selectors.ifNames:
-    must be a list, not %s\n".format([x2])))[0] : ""), ("drivers" in v1 ? [v1["drivers"]].map(x2, (type(x2) == null_type
-    ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : (type(v3) == string ? "" : "spec.entry.selectors.drivers:
-    must be a string, not %s\n".format([v3])))).join("") : "spec.entry.selectors.drivers: must be a list, not %s\n".format([x2])))[0]
-    : ""), ("vendorIDs" in v1 ? [v1["vendorIDs"]].map(x2, (type(x2) == null_type ? "" : type(x2) == list ? x2.map(v3,
-    (type(v3) == null_type ? "" : ((type(v3) == string) && string(v3).matches("^((0[xX])?[0-9a-fA-F]{4})$") ? ""
-    : "spec.entry.selectors.vendorIDs: must be a PCI ID of four hex digits such as \"0x15b3\", not %s\n".format([v3])))).join("")
-    : "spec.entry.selectors.vendorIDs: must be a list, not %s\n".format([x2])))[0] : ""), ("deviceIDs" in v1 ? [v1["deviceIDs"]].map(x2,
-    (type(x2) == null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : ((type(v3) == string)
-    && string(v3).matches("^((0[xX])?[0-9a-fA-F]{4})$") ? "" : "spec.entry.selectors.deviceIDs: must be a PCI ID
-    of four hex digits such as \"0x15b3\", not %s\n".format([v3])))).join("") : "spec.entry.selectors.deviceIDs:
-    must be a list, not %s\n".format([x2])))[0] : ""), ("pciAddrs" in v1 ? [v1["pciAddrs"]].map(x2, (type(x2) ==
-    null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : ((type(v3) == string) && string(v3).matches("^(([0-9a-fA-F]{4,8}:)?[0-9a-fA-F]{2}:[0-9a-fA-F]{2}[.][0-7])$")
-    ? "" : "spec.entry.selectors.pciAddrs: must be a PCI address such as 0000:3b:00.1, not %s\n".format([v3])))).join("")
-    : "spec.entry.selectors.pciAddrs: must be a list, not %s\n".format([x2])))[0] : ""), ("macs" in v1 ? [v1["macs"]].map(x2,
-    (type(x2) == null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : ((type(v3) == string)
-    && string(v3).matches("^([0-9a-fA-F]{2}([:-][0-9a-fA-F]{2}){5}|[0-9a-fA-F]{4}([.:-][0-9a-fA-F]{4}){2}|(0x)?[0-9a-fA-F]{12})$")
-    ? "" : "spec.entry.selectors.macs: must be a MAC address such as 02:00:00:00:00:01, not %s\n".format([v3])))).join("")
-    : "spec.entry.selectors.macs: must be a list, not %s\n".format([x2])))[0] : ""), ("defaultRoute" in v1 ? [v1["defaultRoute"]].map(x2,
-    (type(x2) == null_type ? "" : ((type(x2) == bool || (type(x2) == string || type(x2) == int) && string(x2).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
-    ? "" : "spec.entry.selectors.defaultRoute: must be true or false, not %s\n".format([x2]))))[0] : "")].join("")
-    : "spec.entry.selectors: must be an object, not %s\n".format([v1]))).join("") : "spec.entry.selectors: must
-    be a list, not %s\n".format([x0])))[0] : ""), ("shared" in s["entry"] ? [s["entry"]["shared"]].map(x0, (type(x0)
-    == null_type ? "" : ((type(x0) == bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
-    ? "" : "spec.entry.shared: must be true or false, not %s\n".format([x0]))))[0] : ""), ("vlans" in s["entry"]
-    ? [s["entry"]["vlans"]].map(x0, (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1) == null_type
-    ? "" : ((type(v1) == int || (type(v1) == string || type(v1) == double) && string(v1).matches("^(-?(0|[1-9][0-9]{0,17}))$"))
-    || type(v1) == string ? "" : "spec.entry.vlans: must be a whole number or a string, not %s\n".format([v1])))).join("")
-    : "spec.entry.vlans: must be a list, not %s\n".format([x0])))[0] : ""), ("bandwidth" in s["entry"] ? [s["entry"]["bandwidth"]].map(x0,
-    (type(x0) == null_type ? "" : ((type(x0) == string || type(x0) == int || type(x0) == double) && string(x0).matches("^([+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?([nuPE]|[PE]i|
-    ?([kKmMgGtT]i?)?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?))$") ? "" : "spec.entry.bandwidth: must be bits per second
-    such as 500M or 10Gbit, not %s\n".format([x0]))))[0] : ""), ("defaultBandwidth" in s["entry"] ? [s["entry"]["defaultBandwidth"]].map(x0,
-    (type(x0) == null_type ? "" : ((type(x0) == string || type(x0) == int || type(x0) == double) && string(x0).matches("^([+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?([nuPE]|[PE]i|
-    ?([kKmMgGtT]i?)?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?))$") ? "" : "spec.entry.defaultBandwidth: must be bits
-    per second such as 500M or 10Gbit, not %s\n".format([x0]))))[0] : ""), ("name" in s["entry"] ? [s["entry"]["name"]].map(x0,
-    (type(x0) == null_type ? "" : (type(x0) == string ? "" : "spec.entry.name: must be a string, not %s\n".format([x0]))))[0]
-    : ""), ("count" in s["entry"] ? [s["entry"]["count"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == int
-    || (type(x0) == string || type(x0) == double) && string(x0).matches("^(-?(0|[1-9][0-9]{0,17}))$")) ? "" : "spec.entry.count:
-    must be a whole number, not %s\n".format([x0]))))[0] : ""), ("mode" in s["entry"] ? [s["entry"]["mode"]].map(x0,
-    (type(x0) == null_type ? "" : (type(x0) == string && ["bridge", "private", "vepa", "passthru", "source"].exists(c,
-    c.lowerAscii() == x0.lowerAscii()) ? "" : "spec.entry.mode: must be bridge or private or vepa or passthru or
-    source, not %s\n".format([x0]))))[0] : ""), ("ifName" in s["entry"] ? "spec.entry.ifName: write spec.parent
-    instead\n" : ""), ("pfs" in s["entry"] ? "spec.entry.pfs: write spec.selectors instead\n" : ""), ("vfCount"
-    in s["entry"] ? "spec.entry.vfCount: write spec.vfCount instead\n" : ""), ("mtu" in s["entry"] ? "spec.entry.mtu:
-    write spec.mtu instead\n" : ""), [["parentIfName", "selectors", "shared", "vlans", "bandwidth", "defaultBandwidth",
-    "name", "optional", "count", "mode"]].map(known, s["entry"].map(key, !(key in known) && s["entry"][key] != null,
-    "spec.entry.%s: is not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") ==
-    key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" :
-    "; known are " + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m, m[0].filter(line,
-    line != "" && !(size(m) > 1 && line in m[1])))[0]'
+  expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["macvlan", "ipvlan", "vlan"]
+    ? ("parentIfName" in s["entry"] ? "spec.entry.parentIfName: write spec.parent instead\n" : "") : "") : "").split("\n"))].map(m,
+    m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
 - name: added28
-  expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["ipvlan"] ? [("parentIfName"
-    in s["entry"] ? "spec.entry.parentIfName: write spec.parent instead\n" : ""), ("selectors" in s["entry"] ? [s["entry"]["selectors"]].map(x0,
-    (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1) == null_type ? "" : type(v1) == map ?
-    [[["ifNames", "drivers", "vendorIDs", "deviceIDs", "pciAddrs", "macs", "defaultRoute"]].map(known, v1.map(key,
-    !(key in known) && v1[key] != null, "spec.entry.selectors.%s: is not a known key%s\n".format([key, dyn([known.filter(k,
-    k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean
-    " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0], ("ifNames" in v1 ? [v1["ifNames"]].map(x2,
-    (type(x2) == null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : (type(v3) == string
-    ? "" : "spec.entry.selectors.ifNames: must be a string, not %s\n".format([v3])))).join("") : "spec.entry.selectors.ifNames:
-    must be a list, not %s\n".format([x2])))[0] : ""), ("drivers" in v1 ? [v1["drivers"]].map(x2, (type(x2) == null_type
-    ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : (type(v3) == string ? "" : "spec.entry.selectors.drivers:
-    must be a string, not %s\n".format([v3])))).join("") : "spec.entry.selectors.drivers: must be a list, not %s\n".format([x2])))[0]
-    : ""), ("vendorIDs" in v1 ? [v1["vendorIDs"]].map(x2, (type(x2) == null_type ? "" : type(x2) == list ? x2.map(v3,
-    (type(v3) == null_type ? "" : ((type(v3) == string) && string(v3).matches("^((0[xX])?[0-9a-fA-F]{4})$") ? ""
-    : "spec.entry.selectors.vendorIDs: must be a PCI ID of four hex digits such as \"0x15b3\", not %s\n".format([v3])))).join("")
-    : "spec.entry.selectors.vendorIDs: must be a list, not %s\n".format([x2])))[0] : ""), ("deviceIDs" in v1 ? [v1["deviceIDs"]].map(x2,
-    (type(x2) == null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : ((type(v3) == string)
-    && string(v3).matches("^((0[xX])?[0-9a-fA-F]{4})$") ? "" : "spec.entry.selectors.deviceIDs: must be a PCI ID
-    of four hex digits such as \"0x15b3\", not %s\n".format([v3])))).join("") : "spec.entry.selectors.deviceIDs:
-    must be a list, not %s\n".format([x2])))[0] : ""), ("pciAddrs" in v1 ? [v1["pciAddrs"]].map(x2, (type(x2) ==
-    null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : ((type(v3) == string) && string(v3).matches("^(([0-9a-fA-F]{4,8}:)?[0-9a-fA-F]{2}:[0-9a-fA-F]{2}[.][0-7])$")
-    ? "" : "spec.entry.selectors.pciAddrs: must be a PCI address such as 0000:3b:00.1, not %s\n".format([v3])))).join("")
-    : "spec.entry.selectors.pciAddrs: must be a list, not %s\n".format([x2])))[0] : ""), ("macs" in v1 ? [v1["macs"]].map(x2,
-    (type(x2) == null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : ((type(v3) == string)
-    && string(v3).matches("^([0-9a-fA-F]{2}([:-][0-9a-fA-F]{2}){5}|[0-9a-fA-F]{4}([.:-][0-9a-fA-F]{4}){2}|(0x)?[0-9a-fA-F]{12})$")
-    ? "" : "spec.entry.selectors.macs: must be a MAC address such as 02:00:00:00:00:01, not %s\n".format([v3])))).join("")
-    : "spec.entry.selectors.macs: must be a list, not %s\n".format([x2])))[0] : ""), ("defaultRoute" in v1 ? [v1["defaultRoute"]].map(x2,
-    (type(x2) == null_type ? "" : ((type(x2) == bool || (type(x2) == string || type(x2) == int) && string(x2).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
-    ? "" : "spec.entry.selectors.defaultRoute: must be true or false, not %s\n".format([x2]))))[0] : "")].join("")
-    : "spec.entry.selectors: must be an object, not %s\n".format([v1]))).join("") : "spec.entry.selectors: must
-    be a list, not %s\n".format([x0])))[0] : ""), ("shared" in s["entry"] ? [s["entry"]["shared"]].map(x0, (type(x0)
-    == null_type ? "" : ((type(x0) == bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
-    ? "" : "spec.entry.shared: must be true or false, not %s\n".format([x0]))))[0] : ""), ("vlans" in s["entry"]
-    ? [s["entry"]["vlans"]].map(x0, (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1) == null_type
-    ? "" : ((type(v1) == int || (type(v1) == string || type(v1) == double) && string(v1).matches("^(-?(0|[1-9][0-9]{0,17}))$"))
-    || type(v1) == string ? "" : "spec.entry.vlans: must be a whole number or a string, not %s\n".format([v1])))).join("")
-    : "spec.entry.vlans: must be a list, not %s\n".format([x0])))[0] : ""), ("bandwidth" in s["entry"] ? [s["entry"]["bandwidth"]].map(x0,
-    (type(x0) == null_type ? "" : ((type(x0) == string || type(x0) == int || type(x0) == double) && string(x0).matches("^([+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?([nuPE]|[PE]i|
-    ?([kKmMgGtT]i?)?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?))$") ? "" : "spec.entry.bandwidth: must be bits per second
-    such as 500M or 10Gbit, not %s\n".format([x0]))))[0] : ""), ("defaultBandwidth" in s["entry"] ? [s["entry"]["defaultBandwidth"]].map(x0,
-    (type(x0) == null_type ? "" : ((type(x0) == string || type(x0) == int || type(x0) == double) && string(x0).matches("^([+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?([nuPE]|[PE]i|
-    ?([kKmMgGtT]i?)?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?))$") ? "" : "spec.entry.defaultBandwidth: must be bits
-    per second such as 500M or 10Gbit, not %s\n".format([x0]))))[0] : ""), ("name" in s["entry"] ? [s["entry"]["name"]].map(x0,
-    (type(x0) == null_type ? "" : (type(x0) == string ? "" : "spec.entry.name: must be a string, not %s\n".format([x0]))))[0]
-    : ""), ("count" in s["entry"] ? [s["entry"]["count"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == int
-    || (type(x0) == string || type(x0) == double) && string(x0).matches("^(-?(0|[1-9][0-9]{0,17}))$")) ? "" : "spec.entry.count:
-    must be a whole number, not %s\n".format([x0]))))[0] : ""), ("mode" in s["entry"] ? [s["entry"]["mode"]].map(x0,
-    (type(x0) == null_type ? "" : (type(x0) == string && ["l2", "l3", "l3s"].exists(c, c.lowerAscii() == x0.lowerAscii())
-    ? "" : "spec.entry.mode: must be l2 or l3 or l3s, not %s\n".format([x0]))))[0] : ""), ("ifName" in s["entry"]
-    ? "spec.entry.ifName: write spec.parent instead\n" : ""), ("pfs" in s["entry"] ? "spec.entry.pfs: write spec.selectors
-    instead\n" : ""), ("vfCount" in s["entry"] ? "spec.entry.vfCount: write spec.vfCount instead\n" : ""), ("mtu"
-    in s["entry"] ? "spec.entry.mtu: write spec.mtu instead\n" : ""), [["parentIfName", "selectors", "shared", "vlans",
-    "bandwidth", "defaultBandwidth", "name", "optional", "count", "mode"]].map(known, s["entry"].map(key, !(key
-    in known) && s["entry"][key] != null, "spec.entry.%s: is not a known key%s\n".format([key, dyn([known.filter(k,
-    k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean
-    " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m,
-    m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added29
-  expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["vlan"] ? [("parentIfName"
-    in s["entry"] ? "spec.entry.parentIfName: write spec.parent instead\n" : ""), ("selectors" in s["entry"] ? [s["entry"]["selectors"]].map(x0,
-    (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1) == null_type ? "" : type(v1) == map ?
-    [[["ifNames", "drivers", "vendorIDs", "deviceIDs", "pciAddrs", "macs", "defaultRoute"]].map(known, v1.map(key,
-    !(key in known) && v1[key] != null, "spec.entry.selectors.%s: is not a known key%s\n".format([key, dyn([known.filter(k,
-    k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean
-    " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0], ("ifNames" in v1 ? [v1["ifNames"]].map(x2,
-    (type(x2) == null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : (type(v3) == string
-    ? "" : "spec.entry.selectors.ifNames: must be a string, not %s\n".format([v3])))).join("") : "spec.entry.selectors.ifNames:
-    must be a list, not %s\n".format([x2])))[0] : ""), ("drivers" in v1 ? [v1["drivers"]].map(x2, (type(x2) == null_type
-    ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : (type(v3) == string ? "" : "spec.entry.selectors.drivers:
-    must be a string, not %s\n".format([v3])))).join("") : "spec.entry.selectors.drivers: must be a list, not %s\n".format([x2])))[0]
-    : ""), ("vendorIDs" in v1 ? [v1["vendorIDs"]].map(x2, (type(x2) == null_type ? "" : type(x2) == list ? x2.map(v3,
-    (type(v3) == null_type ? "" : ((type(v3) == string) && string(v3).matches("^((0[xX])?[0-9a-fA-F]{4})$") ? ""
-    : "spec.entry.selectors.vendorIDs: must be a PCI ID of four hex digits such as \"0x15b3\", not %s\n".format([v3])))).join("")
-    : "spec.entry.selectors.vendorIDs: must be a list, not %s\n".format([x2])))[0] : ""), ("deviceIDs" in v1 ? [v1["deviceIDs"]].map(x2,
-    (type(x2) == null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : ((type(v3) == string)
-    && string(v3).matches("^((0[xX])?[0-9a-fA-F]{4})$") ? "" : "spec.entry.selectors.deviceIDs: must be a PCI ID
-    of four hex digits such as \"0x15b3\", not %s\n".format([v3])))).join("") : "spec.entry.selectors.deviceIDs:
-    must be a list, not %s\n".format([x2])))[0] : ""), ("pciAddrs" in v1 ? [v1["pciAddrs"]].map(x2, (type(x2) ==
-    null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : ((type(v3) == string) && string(v3).matches("^(([0-9a-fA-F]{4,8}:)?[0-9a-fA-F]{2}:[0-9a-fA-F]{2}[.][0-7])$")
-    ? "" : "spec.entry.selectors.pciAddrs: must be a PCI address such as 0000:3b:00.1, not %s\n".format([v3])))).join("")
-    : "spec.entry.selectors.pciAddrs: must be a list, not %s\n".format([x2])))[0] : ""), ("macs" in v1 ? [v1["macs"]].map(x2,
-    (type(x2) == null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : ((type(v3) == string)
-    && string(v3).matches("^([0-9a-fA-F]{2}([:-][0-9a-fA-F]{2}){5}|[0-9a-fA-F]{4}([.:-][0-9a-fA-F]{4}){2}|(0x)?[0-9a-fA-F]{12})$")
-    ? "" : "spec.entry.selectors.macs: must be a MAC address such as 02:00:00:00:00:01, not %s\n".format([v3])))).join("")
-    : "spec.entry.selectors.macs: must be a list, not %s\n".format([x2])))[0] : ""), ("defaultRoute" in v1 ? [v1["defaultRoute"]].map(x2,
-    (type(x2) == null_type ? "" : ((type(x2) == bool || (type(x2) == string || type(x2) == int) && string(x2).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
-    ? "" : "spec.entry.selectors.defaultRoute: must be true or false, not %s\n".format([x2]))))[0] : "")].join("")
-    : "spec.entry.selectors: must be an object, not %s\n".format([v1]))).join("") : "spec.entry.selectors: must
-    be a list, not %s\n".format([x0])))[0] : ""), ("shared" in s["entry"] ? [s["entry"]["shared"]].map(x0, (type(x0)
-    == null_type ? "" : ((type(x0) == bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
-    ? "" : "spec.entry.shared: must be true or false, not %s\n".format([x0]))))[0] : ""), ("vlans" in s["entry"]
-    ? [s["entry"]["vlans"]].map(x0, (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1) == null_type
-    ? "" : ((type(v1) == int || (type(v1) == string || type(v1) == double) && string(v1).matches("^(-?(0|[1-9][0-9]{0,17}))$"))
-    || type(v1) == string ? "" : "spec.entry.vlans: must be a whole number or a string, not %s\n".format([v1])))).join("")
-    : "spec.entry.vlans: must be a list, not %s\n".format([x0])))[0] : ""), ("bandwidth" in s["entry"] ? [s["entry"]["bandwidth"]].map(x0,
-    (type(x0) == null_type ? "" : ((type(x0) == string || type(x0) == int || type(x0) == double) && string(x0).matches("^([+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?([nuPE]|[PE]i|
-    ?([kKmMgGtT]i?)?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?))$") ? "" : "spec.entry.bandwidth: must be bits per second
-    such as 500M or 10Gbit, not %s\n".format([x0]))))[0] : ""), ("defaultBandwidth" in s["entry"] ? [s["entry"]["defaultBandwidth"]].map(x0,
-    (type(x0) == null_type ? "" : ((type(x0) == string || type(x0) == int || type(x0) == double) && string(x0).matches("^([+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?([nuPE]|[PE]i|
-    ?([kKmMgGtT]i?)?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?))$") ? "" : "spec.entry.defaultBandwidth: must be bits
-    per second such as 500M or 10Gbit, not %s\n".format([x0]))))[0] : ""), ("name" in s["entry"] ? [s["entry"]["name"]].map(x0,
-    (type(x0) == null_type ? "" : (type(x0) == string ? "" : "spec.entry.name: must be a string, not %s\n".format([x0]))))[0]
-    : ""), ("ifName" in s["entry"] ? "spec.entry.ifName: write spec.parent instead\n" : ""), ("pfs" in s["entry"]
-    ? "spec.entry.pfs: write spec.selectors instead\n" : ""), ("vfCount" in s["entry"] ? "spec.entry.vfCount: write
-    spec.vfCount instead\n" : ""), ("mtu" in s["entry"] ? "spec.entry.mtu: write spec.mtu instead\n" : ""), [["parentIfName",
-    "selectors", "shared", "vlans", "bandwidth", "defaultBandwidth", "name", "optional"]].map(known, s["entry"].map(key,
-    !(key in known) && s["entry"][key] != null, "spec.entry.%s: is not a known key%s\n".format([key, dyn([known.filter(k,
-    k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean
-    " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m,
-    m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added30
   expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["bridge"] ? [("name" in
     s["entry"] ? [s["entry"]["name"]].map(x0, (type(x0) == null_type ? "" : (type(x0) == string ? "" : "spec.entry.name:
     must be a string, not %s\n".format([x0]))))[0] : ""), ("ifName" in s["entry"] ? "spec.entry.ifName: write spec.parent
@@ -449,7 +283,7 @@ variables:
     k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean
     " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m,
     m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added31
+- name: added29
   expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["sriov"] ? [("name" in
     s["entry"] ? [s["entry"]["name"]].map(x0, (type(x0) == null_type ? "" : (type(x0) == string ? "" : "spec.entry.name:
     must be a string, not %s\n".format([x0]))))[0] : ""), ("pfs" in s["entry"] ? "spec.entry.pfs: write spec.selectors
@@ -457,58 +291,9 @@ variables:
     == list ? x0.map(v1, (type(v1) == null_type ? "" : ((type(v1) == int || (type(v1) == string || type(v1) == double)
     && string(v1).matches("^(-?(0|[1-9][0-9]{0,17}))$")) || type(v1) == string ? "" : "spec.entry.indexes: must
     be a whole number or a string, not %s\n".format([v1])))).join("") : "spec.entry.indexes: must be a list, not
-    %s\n".format([x0])))[0] : ""), ("selectors" in s["entry"] ? [s["entry"]["selectors"]].map(x0, (type(x0) == null_type
-    ? "" : type(x0) == list ? x0.map(v1, (type(v1) == null_type ? "" : type(v1) == map ? [[["ifNames", "drivers",
-    "vendorIDs", "deviceIDs", "pciAddrs", "macs", "defaultRoute"]].map(known, v1.map(key, !(key in known) && v1[key]
-    != null, "spec.entry.selectors.%s: is not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}")
-    == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean " + near.join(" or ") + "?"
-    : "; known are " + known.join(", "))[0])])).join(""))[0], ("ifNames" in v1 ? [v1["ifNames"]].map(x2, (type(x2)
-    == null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : (type(v3) == string ? "" : "spec.entry.selectors.ifNames:
-    must be a string, not %s\n".format([v3])))).join("") : "spec.entry.selectors.ifNames: must be a list, not %s\n".format([x2])))[0]
-    : ""), ("drivers" in v1 ? [v1["drivers"]].map(x2, (type(x2) == null_type ? "" : type(x2) == list ? x2.map(v3,
-    (type(v3) == null_type ? "" : (type(v3) == string ? "" : "spec.entry.selectors.drivers: must be a string, not
-    %s\n".format([v3])))).join("") : "spec.entry.selectors.drivers: must be a list, not %s\n".format([x2])))[0]
-    : ""), ("vendorIDs" in v1 ? [v1["vendorIDs"]].map(x2, (type(x2) == null_type ? "" : type(x2) == list ? x2.map(v3,
-    (type(v3) == null_type ? "" : ((type(v3) == string) && string(v3).matches("^((0[xX])?[0-9a-fA-F]{4})$") ? ""
-    : "spec.entry.selectors.vendorIDs: must be a PCI ID of four hex digits such as \"0x15b3\", not %s\n".format([v3])))).join("")
-    : "spec.entry.selectors.vendorIDs: must be a list, not %s\n".format([x2])))[0] : ""), ("deviceIDs" in v1 ? [v1["deviceIDs"]].map(x2,
-    (type(x2) == null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : ((type(v3) == string)
-    && string(v3).matches("^((0[xX])?[0-9a-fA-F]{4})$") ? "" : "spec.entry.selectors.deviceIDs: must be a PCI ID
-    of four hex digits such as \"0x15b3\", not %s\n".format([v3])))).join("") : "spec.entry.selectors.deviceIDs:
-    must be a list, not %s\n".format([x2])))[0] : ""), ("pciAddrs" in v1 ? [v1["pciAddrs"]].map(x2, (type(x2) ==
-    null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : ((type(v3) == string) && string(v3).matches("^(([0-9a-fA-F]{4,8}:)?[0-9a-fA-F]{2}:[0-9a-fA-F]{2}[.][0-7])$")
-    ? "" : "spec.entry.selectors.pciAddrs: must be a PCI address such as 0000:3b:00.1, not %s\n".format([v3])))).join("")
-    : "spec.entry.selectors.pciAddrs: must be a list, not %s\n".format([x2])))[0] : ""), ("macs" in v1 ? [v1["macs"]].map(x2,
-    (type(x2) == null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : ((type(v3) == string)
-    && string(v3).matches("^([0-9a-fA-F]{2}([:-][0-9a-fA-F]{2}){5}|[0-9a-fA-F]{4}([.:-][0-9a-fA-F]{4}){2}|(0x)?[0-9a-fA-F]{12})$")
-    ? "" : "spec.entry.selectors.macs: must be a MAC address such as 02:00:00:00:00:01, not %s\n".format([v3])))).join("")
-    : "spec.entry.selectors.macs: must be a list, not %s\n".format([x2])))[0] : ""), ("defaultRoute" in v1 ? [v1["defaultRoute"]].map(x2,
-    (type(x2) == null_type ? "" : ((type(x2) == bool || (type(x2) == string || type(x2) == int) && string(x2).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
-    ? "" : "spec.entry.selectors.defaultRoute: must be true or false, not %s\n".format([x2]))))[0] : "")].join("")
-    : "spec.entry.selectors: must be an object, not %s\n".format([v1]))).join("") : "spec.entry.selectors: must
-    be a list, not %s\n".format([x0])))[0] : ""), ("linkLayer" in s["entry"] ? [s["entry"]["linkLayer"]].map(x0,
-    (type(x0) == null_type ? "" : (type(x0) == string && ["Ethernet", "InfiniBand"].exists(c, c.lowerAscii() ==
-    x0.lowerAscii()) ? "" : "spec.entry.linkLayer: must be Ethernet or InfiniBand, not %s\n".format([x0]))))[0]
-    : ""), ("rdma" in s["entry"] ? [s["entry"]["rdma"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == bool
-    || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
-    ? "" : "spec.entry.rdma: must be true or false, not %s\n".format([x0]))))[0] : ""), ("priority" in s["entry"]
-    ? [s["entry"]["priority"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == int || (type(x0) == string ||
-    type(x0) == double) && string(x0).matches("^(-?(0|[1-9][0-9]{0,17}))$")) ? "" : "spec.entry.priority: must be
-    a whole number, not %s\n".format([x0]))))[0] : ""), ("vfCount" in s["entry"] ? "spec.entry.vfCount: write spec.vfCount
-    instead\n" : ""), ("mtu" in s["entry"] ? "spec.entry.mtu: write spec.mtu instead\n" : ""), ("driver" in s["entry"]
-    ? [s["entry"]["driver"]].map(x0, (type(x0) == null_type ? "" : (type(x0) == string && ["kernel", "vfio-pci"].exists(c,
-    c.lowerAscii() == x0.lowerAscii()) ? "" : "spec.entry.driver: must be kernel or vfio-pci, not %s\n".format([x0]))))[0]
-    : ""), ("needVhostNet" in s["entry"] ? [s["entry"]["needVhostNet"]].map(x0, (type(x0) == null_type ? "" : ((type(x0)
-    == bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
-    ? "" : "spec.entry.needVhostNet: must be true or false, not %s\n".format([x0]))))[0] : ""), ("parentIfName"
-    in s["entry"] ? "spec.entry.parentIfName: write spec.parent instead\n" : ""), ("ifName" in s["entry"] ? "spec.entry.ifName:
-    write spec.parent instead\n" : ""), [["name", "pfs", "indexes", "selectors", "linkLayer", "rdma", "priority",
-    "vfCount", "mtu", "driver", "needVhostNet", "optional"]].map(known, s["entry"].map(key, !(key in known) && s["entry"][key]
-    != null, "spec.entry.%s: is not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}")
-    == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean " + near.join(" or ") + "?"
-    : "; known are " + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m, m[0].filter(line,
-    line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added32
+    %s\n".format([x0])))[0] : "")].join("") : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m)
+    > 1 && line in m[1])))[0]'
+- name: added30
   expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["netdev"] ? [("ifNames"
     in s["entry"] ? [s["entry"]["ifNames"]].map(x0, (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1,
     (type(v1) == null_type ? "" : (type(v1) == string ? "" : "spec.entry.ifNames: must be a string, not %s\n".format([v1])))).join("")
@@ -529,8 +314,44 @@ variables:
     be a list, not %s\n".format([x0])))[0] : ""), ("macs" in s["entry"] ? [s["entry"]["macs"]].map(x0, (type(x0)
     == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1) == null_type ? "" : ((type(v1) == string) && string(v1).matches("^([0-9a-fA-F]{2}([:-][0-9a-fA-F]{2}){5}|[0-9a-fA-F]{4}([.:-][0-9a-fA-F]{4}){2}|(0x)?[0-9a-fA-F]{12})$")
     ? "" : "spec.entry.macs: must be a MAC address such as 02:00:00:00:00:01, not %s\n".format([v1])))).join("")
-    : "spec.entry.macs: must be a list, not %s\n".format([x0])))[0] : ""), ("defaultRoute" in s["entry"] ? [s["entry"]["defaultRoute"]].map(x0,
-    (type(x0) == null_type ? "" : ((type(x0) == bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+    : "spec.entry.macs: must be a list, not %s\n".format([x0])))[0] : "")].join("") : "") : "").split("\n"))].map(m,
+    m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added31
+  expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["macvlan", "ipvlan", "vlan",
+    "sriov"] ? ("selectors" in s["entry"] ? [s["entry"]["selectors"]].map(x0, (type(x0) == null_type ? "" : type(x0)
+    == list ? x0.map(v1, (type(v1) == null_type ? "" : type(v1) == map ? [[["ifNames", "drivers", "vendorIDs", "deviceIDs",
+    "pciAddrs", "macs", "defaultRoute"]].map(known, v1.map(key, !(key in known) && v1[key] != null, "spec.entry.selectors.%s:
+    is not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near,
+    size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0],
+    ("ifNames" in v1 ? [v1["ifNames"]].map(x2, (type(x2) == null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3)
+    == null_type ? "" : (type(v3) == string ? "" : "spec.entry.selectors.ifNames: must be a string, not %s\n".format([v3])))).join("")
+    : "spec.entry.selectors.ifNames: must be a list, not %s\n".format([x2])))[0] : ""), ("drivers" in v1 ? [v1["drivers"]].map(x2,
+    (type(x2) == null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : (type(v3) == string
+    ? "" : "spec.entry.selectors.drivers: must be a string, not %s\n".format([v3])))).join("") : "spec.entry.selectors.drivers:
+    must be a list, not %s\n".format([x2])))[0] : ""), ("vendorIDs" in v1 ? [v1["vendorIDs"]].map(x2, (type(x2)
+    == null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : ((type(v3) == string) && string(v3).matches("^((0[xX])?[0-9a-fA-F]{4})$")
+    ? "" : "spec.entry.selectors.vendorIDs: must be a PCI ID of four hex digits such as \"0x15b3\", not %s\n".format([v3])))).join("")
+    : "spec.entry.selectors.vendorIDs: must be a list, not %s\n".format([x2])))[0] : ""), ("deviceIDs" in v1 ? [v1["deviceIDs"]].map(x2,
+    (type(x2) == null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : ((type(v3) == string)
+    && string(v3).matches("^((0[xX])?[0-9a-fA-F]{4})$") ? "" : "spec.entry.selectors.deviceIDs: must be a PCI ID
+    of four hex digits such as \"0x15b3\", not %s\n".format([v3])))).join("") : "spec.entry.selectors.deviceIDs:
+    must be a list, not %s\n".format([x2])))[0] : ""), ("pciAddrs" in v1 ? [v1["pciAddrs"]].map(x2, (type(x2) ==
+    null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : ((type(v3) == string) && string(v3).matches("^(([0-9a-fA-F]{4,8}:)?[0-9a-fA-F]{2}:[0-9a-fA-F]{2}[.][0-7])$")
+    ? "" : "spec.entry.selectors.pciAddrs: must be a PCI address such as 0000:3b:00.1, not %s\n".format([v3])))).join("")
+    : "spec.entry.selectors.pciAddrs: must be a list, not %s\n".format([x2])))[0] : ""), ("macs" in v1 ? [v1["macs"]].map(x2,
+    (type(x2) == null_type ? "" : type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : ((type(v3) == string)
+    && string(v3).matches("^([0-9a-fA-F]{2}([:-][0-9a-fA-F]{2}){5}|[0-9a-fA-F]{4}([.:-][0-9a-fA-F]{4}){2}|(0x)?[0-9a-fA-F]{12})$")
+    ? "" : "spec.entry.selectors.macs: must be a MAC address such as 02:00:00:00:00:01, not %s\n".format([v3])))).join("")
+    : "spec.entry.selectors.macs: must be a list, not %s\n".format([x2])))[0] : ""), ("defaultRoute" in v1 ? [v1["defaultRoute"]].map(x2,
+    (type(x2) == null_type ? "" : ((type(x2) == bool || (type(x2) == string || type(x2) == int) && string(x2).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+    ? "" : "spec.entry.selectors.defaultRoute: must be true or false, not %s\n".format([x2]))))[0] : "")].join("")
+    : "spec.entry.selectors: must be an object, not %s\n".format([v1]))).join("") : "spec.entry.selectors: must
+    be a list, not %s\n".format([x0])))[0] : "") : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" &&
+    !(size(m) > 1 && line in m[1])))[0]'
+- name: added32
+  expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["netdev"] ? [("defaultRoute"
+    in s["entry"] ? [s["entry"]["defaultRoute"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == bool || (type(x0)
+    == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
     ? "" : "spec.entry.defaultRoute: must be true or false, not %s\n".format([x0]))))[0] : ""), ("name" in s["entry"]
     ? [s["entry"]["name"]].map(x0, (type(x0) == null_type ? "" : (type(x0) == string ? "" : "spec.entry.name: must
     be a string, not %s\n".format([x0]))))[0] : ""), ("standalone" in s["entry"] ? [s["entry"]["standalone"]].map(x0,
@@ -551,6 +372,121 @@ variables:
     " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m,
     m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
 - name: added33
+  expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["macvlan"] ? [("shared"
+    in s["entry"] ? [s["entry"]["shared"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == bool || (type(x0)
+    == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+    ? "" : "spec.entry.shared: must be true or false, not %s\n".format([x0]))))[0] : ""), ("vlans" in s["entry"]
+    ? [s["entry"]["vlans"]].map(x0, (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1) == null_type
+    ? "" : ((type(v1) == int || (type(v1) == string || type(v1) == double) && string(v1).matches("^(-?(0|[1-9][0-9]{0,17}))$"))
+    || type(v1) == string ? "" : "spec.entry.vlans: must be a whole number or a string, not %s\n".format([v1])))).join("")
+    : "spec.entry.vlans: must be a list, not %s\n".format([x0])))[0] : ""), ("bandwidth" in s["entry"] ? [s["entry"]["bandwidth"]].map(x0,
+    (type(x0) == null_type ? "" : ((type(x0) == string || type(x0) == int || type(x0) == double) && string(x0).matches("^([+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?([nuPE]|[PE]i|
+    ?([kKmMgGtT]i?)?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?))$") ? "" : "spec.entry.bandwidth: must be bits per second
+    such as 500M or 10Gbit, not %s\n".format([x0]))))[0] : ""), ("defaultBandwidth" in s["entry"] ? [s["entry"]["defaultBandwidth"]].map(x0,
+    (type(x0) == null_type ? "" : ((type(x0) == string || type(x0) == int || type(x0) == double) && string(x0).matches("^([+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?([nuPE]|[PE]i|
+    ?([kKmMgGtT]i?)?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?))$") ? "" : "spec.entry.defaultBandwidth: must be bits
+    per second such as 500M or 10Gbit, not %s\n".format([x0]))))[0] : ""), ("name" in s["entry"] ? [s["entry"]["name"]].map(x0,
+    (type(x0) == null_type ? "" : (type(x0) == string ? "" : "spec.entry.name: must be a string, not %s\n".format([x0]))))[0]
+    : ""), ("count" in s["entry"] ? [s["entry"]["count"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == int
+    || (type(x0) == string || type(x0) == double) && string(x0).matches("^(-?(0|[1-9][0-9]{0,17}))$")) ? "" : "spec.entry.count:
+    must be a whole number, not %s\n".format([x0]))))[0] : ""), ("mode" in s["entry"] ? [s["entry"]["mode"]].map(x0,
+    (type(x0) == null_type ? "" : (type(x0) == string && ["bridge", "private", "vepa", "passthru", "source"].exists(c,
+    c.lowerAscii() == x0.lowerAscii()) ? "" : "spec.entry.mode: must be bridge or private or vepa or passthru or
+    source, not %s\n".format([x0]))))[0] : "")].join("") : "") : "").split("\n"))].map(m, m[0].filter(line, line
+    != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added34
+  expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["ipvlan"] ? [("shared"
+    in s["entry"] ? [s["entry"]["shared"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == bool || (type(x0)
+    == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+    ? "" : "spec.entry.shared: must be true or false, not %s\n".format([x0]))))[0] : ""), ("vlans" in s["entry"]
+    ? [s["entry"]["vlans"]].map(x0, (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1) == null_type
+    ? "" : ((type(v1) == int || (type(v1) == string || type(v1) == double) && string(v1).matches("^(-?(0|[1-9][0-9]{0,17}))$"))
+    || type(v1) == string ? "" : "spec.entry.vlans: must be a whole number or a string, not %s\n".format([v1])))).join("")
+    : "spec.entry.vlans: must be a list, not %s\n".format([x0])))[0] : ""), ("bandwidth" in s["entry"] ? [s["entry"]["bandwidth"]].map(x0,
+    (type(x0) == null_type ? "" : ((type(x0) == string || type(x0) == int || type(x0) == double) && string(x0).matches("^([+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?([nuPE]|[PE]i|
+    ?([kKmMgGtT]i?)?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?))$") ? "" : "spec.entry.bandwidth: must be bits per second
+    such as 500M or 10Gbit, not %s\n".format([x0]))))[0] : ""), ("defaultBandwidth" in s["entry"] ? [s["entry"]["defaultBandwidth"]].map(x0,
+    (type(x0) == null_type ? "" : ((type(x0) == string || type(x0) == int || type(x0) == double) && string(x0).matches("^([+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?([nuPE]|[PE]i|
+    ?([kKmMgGtT]i?)?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?))$") ? "" : "spec.entry.defaultBandwidth: must be bits
+    per second such as 500M or 10Gbit, not %s\n".format([x0]))))[0] : ""), ("name" in s["entry"] ? [s["entry"]["name"]].map(x0,
+    (type(x0) == null_type ? "" : (type(x0) == string ? "" : "spec.entry.name: must be a string, not %s\n".format([x0]))))[0]
+    : ""), ("count" in s["entry"] ? [s["entry"]["count"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == int
+    || (type(x0) == string || type(x0) == double) && string(x0).matches("^(-?(0|[1-9][0-9]{0,17}))$")) ? "" : "spec.entry.count:
+    must be a whole number, not %s\n".format([x0]))))[0] : ""), ("mode" in s["entry"] ? [s["entry"]["mode"]].map(x0,
+    (type(x0) == null_type ? "" : (type(x0) == string && ["l2", "l3", "l3s"].exists(c, c.lowerAscii() == x0.lowerAscii())
+    ? "" : "spec.entry.mode: must be l2 or l3 or l3s, not %s\n".format([x0]))))[0] : ""), ("ifName" in s["entry"]
+    ? "spec.entry.ifName: write spec.parent instead\n" : "")].join("") : "") : "").split("\n"))].map(m, m[0].filter(line,
+    line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added35
+  expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["vlan"] ? [("shared" in
+    s["entry"] ? [s["entry"]["shared"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == bool || (type(x0) ==
+    string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+    ? "" : "spec.entry.shared: must be true or false, not %s\n".format([x0]))))[0] : ""), ("vlans" in s["entry"]
+    ? [s["entry"]["vlans"]].map(x0, (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1) == null_type
+    ? "" : ((type(v1) == int || (type(v1) == string || type(v1) == double) && string(v1).matches("^(-?(0|[1-9][0-9]{0,17}))$"))
+    || type(v1) == string ? "" : "spec.entry.vlans: must be a whole number or a string, not %s\n".format([v1])))).join("")
+    : "spec.entry.vlans: must be a list, not %s\n".format([x0])))[0] : ""), ("bandwidth" in s["entry"] ? [s["entry"]["bandwidth"]].map(x0,
+    (type(x0) == null_type ? "" : ((type(x0) == string || type(x0) == int || type(x0) == double) && string(x0).matches("^([+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?([nuPE]|[PE]i|
+    ?([kKmMgGtT]i?)?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?))$") ? "" : "spec.entry.bandwidth: must be bits per second
+    such as 500M or 10Gbit, not %s\n".format([x0]))))[0] : ""), ("defaultBandwidth" in s["entry"] ? [s["entry"]["defaultBandwidth"]].map(x0,
+    (type(x0) == null_type ? "" : ((type(x0) == string || type(x0) == int || type(x0) == double) && string(x0).matches("^([+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?([nuPE]|[PE]i|
+    ?([kKmMgGtT]i?)?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?))$") ? "" : "spec.entry.defaultBandwidth: must be bits
+    per second such as 500M or 10Gbit, not %s\n".format([x0]))))[0] : ""), ("name" in s["entry"] ? [s["entry"]["name"]].map(x0,
+    (type(x0) == null_type ? "" : (type(x0) == string ? "" : "spec.entry.name: must be a string, not %s\n".format([x0]))))[0]
+    : ""), ("ifName" in s["entry"] ? "spec.entry.ifName: write spec.parent instead\n" : ""), ("pfs" in s["entry"]
+    ? "spec.entry.pfs: write spec.selectors instead\n" : ""), ("vfCount" in s["entry"] ? "spec.entry.vfCount: write
+    spec.vfCount instead\n" : ""), ("mtu" in s["entry"] ? "spec.entry.mtu: write spec.mtu instead\n" : "")].join("")
+    : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added36
+  expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["sriov"] ? [("linkLayer"
+    in s["entry"] ? [s["entry"]["linkLayer"]].map(x0, (type(x0) == null_type ? "" : (type(x0) == string && ["Ethernet",
+    "InfiniBand"].exists(c, c.lowerAscii() == x0.lowerAscii()) ? "" : "spec.entry.linkLayer: must be Ethernet or
+    InfiniBand, not %s\n".format([x0]))))[0] : ""), ("rdma" in s["entry"] ? [s["entry"]["rdma"]].map(x0, (type(x0)
+    == null_type ? "" : ((type(x0) == bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+    ? "" : "spec.entry.rdma: must be true or false, not %s\n".format([x0]))))[0] : ""), ("priority" in s["entry"]
+    ? [s["entry"]["priority"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == int || (type(x0) == string ||
+    type(x0) == double) && string(x0).matches("^(-?(0|[1-9][0-9]{0,17}))$")) ? "" : "spec.entry.priority: must be
+    a whole number, not %s\n".format([x0]))))[0] : ""), ("vfCount" in s["entry"] ? "spec.entry.vfCount: write spec.vfCount
+    instead\n" : ""), ("mtu" in s["entry"] ? "spec.entry.mtu: write spec.mtu instead\n" : ""), ("driver" in s["entry"]
+    ? [s["entry"]["driver"]].map(x0, (type(x0) == null_type ? "" : (type(x0) == string && ["kernel", "vfio-pci"].exists(c,
+    c.lowerAscii() == x0.lowerAscii()) ? "" : "spec.entry.driver: must be kernel or vfio-pci, not %s\n".format([x0]))))[0]
+    : ""), ("needVhostNet" in s["entry"] ? [s["entry"]["needVhostNet"]].map(x0, (type(x0) == null_type ? "" : ((type(x0)
+    == bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+    ? "" : "spec.entry.needVhostNet: must be true or false, not %s\n".format([x0]))))[0] : ""), ("parentIfName"
+    in s["entry"] ? "spec.entry.parentIfName: write spec.parent instead\n" : ""), ("ifName" in s["entry"] ? "spec.entry.ifName:
+    write spec.parent instead\n" : ""), [["name", "pfs", "indexes", "selectors", "linkLayer", "rdma", "priority",
+    "vfCount", "mtu", "driver", "needVhostNet", "optional"]].map(known, s["entry"].map(key, !(key in known) && s["entry"][key]
+    != null, "spec.entry.%s: is not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}")
+    == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean " + near.join(" or ") + "?"
+    : "; known are " + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m, m[0].filter(line,
+    line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added37
+  expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["macvlan"] ? [("ifName"
+    in s["entry"] ? "spec.entry.ifName: write spec.parent instead\n" : ""), ("pfs" in s["entry"] ? "spec.entry.pfs:
+    write spec.selectors instead\n" : ""), ("vfCount" in s["entry"] ? "spec.entry.vfCount: write spec.vfCount instead\n"
+    : ""), ("mtu" in s["entry"] ? "spec.entry.mtu: write spec.mtu instead\n" : ""), [["parentIfName", "selectors",
+    "shared", "vlans", "bandwidth", "defaultBandwidth", "name", "optional", "count", "mode"]].map(known, s["entry"].map(key,
+    !(key in known) && s["entry"][key] != null, "spec.entry.%s: is not a known key%s\n".format([key, dyn([known.filter(k,
+    k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean
+    " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0]].join("") : "") : "").split("\n"))].map(m,
+    m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added38
+  expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["ipvlan"] ? [("pfs" in
+    s["entry"] ? "spec.entry.pfs: write spec.selectors instead\n" : ""), ("vfCount" in s["entry"] ? "spec.entry.vfCount:
+    write spec.vfCount instead\n" : ""), ("mtu" in s["entry"] ? "spec.entry.mtu: write spec.mtu instead\n" : ""),
+    [["parentIfName", "selectors", "shared", "vlans", "bandwidth", "defaultBandwidth", "name", "optional", "count",
+    "mode"]].map(known, s["entry"].map(key, !(key in known) && s["entry"][key] != null, "spec.entry.%s: is not a
+    known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near,
+    size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0]].join("")
+    : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added39
+  expression: '[variables.specs.map(s, ("entry" in s && s["entry"] != null ? (s.type in ["vlan"] ? [["parentIfName",
+    "selectors", "shared", "vlans", "bandwidth", "defaultBandwidth", "name", "optional"]].map(known, s["entry"].map(key,
+    !(key in known) && s["entry"][key] != null, "spec.entry.%s: is not a known key%s\n".format([key, dyn([known.filter(k,
+    k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean
+    " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0] : "") : "").split("\n"))].map(m,
+    m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added40
   expression: '[variables.specs.map(s, ("selectors" in s && s["selectors"] != null ? (s.type in ["macvlan", "ipvlan",
     "vlan", "sriov"] ? [s["selectors"]].map(x0, (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1)
     == null_type ? "" : type(v1) == map ? [[["ifNames", "drivers", "vendorIDs", "deviceIDs", "pciAddrs", "macs",
@@ -581,7 +517,7 @@ variables:
     ? "" : "spec.selectors.defaultRoute: must be true or false, not %s\n".format([x2]))))[0] : "")].join("") : "spec.selectors:
     must be an object, not %s\n".format([v1]))).join("") : "spec.selectors: must be a list, not %s\n".format([x0])))[0]
     : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added34
+- name: added41
   expression: '[variables.specs.map(s, ("selectors" in s && s["selectors"] != null ? (s.type in ["netdev"] ? [s["selectors"]].map(x0,
     (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1) == null_type ? "" : type(v1) == map ?
     [[["ifNames", "drivers", "vendorIDs", "deviceIDs", "pciAddrs", "macs", "defaultRoute", "name", "standalone",
@@ -622,7 +558,7 @@ variables:
     : "")].join("") : "spec.selectors: must be an object, not %s\n".format([v1]))).join("") : "spec.selectors: must
     be a list, not %s\n".format([x0])))[0] : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m)
     > 1 && line in m[1])))[0]'
-- name: added35
+- name: added42
   expression: '[variables.specs.map(s, ("addressPool" in s && s["addressPool"] != null ? [("ranges" in s["addressPool"]
     ? "spec.addressPool.ranges: write spec.ranges instead\n" : ""), ("groupBy" in s["addressPool"] ? "spec.addressPool.groupBy:
     write spec.groupBy instead\n" : ""), ("routes" in s["addressPool"] ? "spec.addressPool.routes: write spec.routes
@@ -637,22 +573,26 @@ variables:
     string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
     ? "" : "spec.addressPool.allowOverlap: must be true or false, not %s\n".format([x0]))))[0] : ""), ("stable"
     in s["addressPool"] ? "spec.addressPool.stable: write spec.stable instead\n" : ""), ("fixed" in s["addressPool"]
-    ? "spec.addressPool.fixed: write spec.fixed instead\n" : ""), ("whereabouts" in s["addressPool"] ? [s["addressPool"]["whereabouts"]].map(x0,
-    (type(x0) == null_type ? "" : type(x0) == map ? [[["networkName", "namespace"]].map(known, x0.map(key, !(key
-    in known) && x0[key] != null, "spec.addressPool.whereabouts.%s: is not a known key%s\n".format([key, dyn([known.filter(k,
-    k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean
-    " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0], ("networkName" in x0 &&
-    x0["networkName"] != "" ? [x0["networkName"]].map(x1, (type(x1) == null_type ? "" : (type(x1) == string ? ""
-    : "spec.addressPool.whereabouts.networkName: must be a string, not %s\n".format([x1]))))[0] : ""), ("namespace"
-    in x0 && x0["namespace"] != "" ? [x0["namespace"]].map(x1, (type(x1) == null_type ? "" : (type(x1) == string
-    ? "" : "spec.addressPool.whereabouts.namespace: must be a string, not %s\n".format([x1]))))[0] : "")].join("")
-    : "spec.addressPool.whereabouts: must be an object, not %s\n".format([x0])))[0] : ""), [["ranges", "groupBy",
-    "routes", "namespaces", "namespaceSelector", "detectConflicts", "network", "allowOverlap", "stable", "fixed",
-    "whereabouts"]].map(known, s["addressPool"].map(key, !(key in known) && s["addressPool"][key] != null, "spec.addressPool.%s:
-    is not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near,
-    size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0]].join("")
-    : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added36
+    ? "spec.addressPool.fixed: write spec.fixed instead\n" : "")].join("") : "").split("\n"))].map(m, m[0].filter(line,
+    line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added43
+  expression: '[variables.specs.map(s, ("addressPool" in s && s["addressPool"] != null ? [("whereabouts" in s["addressPool"]
+    ? [s["addressPool"]["whereabouts"]].map(x0, (type(x0) == null_type ? "" : type(x0) == map ? [[["networkName",
+    "namespace"]].map(known, x0.map(key, !(key in known) && x0[key] != null, "spec.addressPool.whereabouts.%s: is
+    not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near,
+    size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0],
+    ("networkName" in x0 && x0["networkName"] != "" ? [x0["networkName"]].map(x1, (type(x1) == null_type ? "" :
+    (type(x1) == string ? "" : "spec.addressPool.whereabouts.networkName: must be a string, not %s\n".format([x1]))))[0]
+    : ""), ("namespace" in x0 && x0["namespace"] != "" ? [x0["namespace"]].map(x1, (type(x1) == null_type ? "" :
+    (type(x1) == string ? "" : "spec.addressPool.whereabouts.namespace: must be a string, not %s\n".format([x1]))))[0]
+    : "")].join("") : "spec.addressPool.whereabouts: must be an object, not %s\n".format([x0])))[0] : ""), [["ranges",
+    "groupBy", "routes", "namespaces", "namespaceSelector", "detectConflicts", "network", "allowOverlap", "stable",
+    "fixed", "whereabouts"]].map(known, s["addressPool"].map(key, !(key in known) && s["addressPool"][key] != null,
+    "spec.addressPool.%s: is not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}")
+    == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean " + near.join(" or ") + "?"
+    : "; known are " + known.join(", "))[0])])).join(""))[0]].join("") : "").split("\n"))].map(m, m[0].filter(line,
+    line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added44
   expression: '[variables.specs.map(s, ("allowed" in s && s["allowed"] != null ? [s["allowed"]].map(x0, (type(x0)
     == null_type ? "" : type(x0) == map ? x0.map(k1, [x0[k1]].map(x2, (type(x2) == null_type ? "" : type(x2) ==
     map ? [[["values", "min", "max", "within", "required"]].map(known, x2.map(key, !(key in known) && x2[key] !=
@@ -678,7 +618,7 @@ variables:
     "spec.allowed.%s: must be an object, not %s\n".format([k1, x2])))[0]).join("") : "spec.allowed: must be an object,
     not %s\n".format([x0])))[0] : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line
     in m[1])))[0]'
-- name: added37
+- name: added45
   expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? [("podIfName" in s["parameters"]
     ? "spec.parameters.podIfName: write spec.podIfName instead\n" : ""), ("vlan" in s["parameters"] ? "spec.parameters.vlan:
     write spec.vlan instead\n" : ""), ("mtu" in s["parameters"] ? "spec.parameters.mtu: write spec.mtu instead\n"
@@ -696,18 +636,25 @@ variables:
     (type(x0) == null_type ? "" : type(x0) == map ? x0.map(k1, [x0[k1]].map(x2, (type(x2) == null_type ? "" : ((type(x2)
     == string || type(x2) == bool || type(x2) == int) && string(x2).matches("^([\\s\\S]*)$") ? "" : "spec.parameters.interfaceSysctlIPv4.%s:
     must be a whole number, not %s\n".format([k1, x2]))))[0]).join("") : "spec.parameters.interfaceSysctlIPv4: must
-    be an object, not %s\n".format([x0])))[0] : ""), ("interfaceSysctlIPv6" in s["parameters"] ? [s["parameters"]["interfaceSysctlIPv6"]].map(x0,
-    (type(x0) == null_type ? "" : type(x0) == map ? x0.map(k1, [x0[k1]].map(x2, (type(x2) == null_type ? "" : ((type(x2)
-    == string || type(x2) == bool || type(x2) == int) && string(x2).matches("^([\\s\\S]*)$") ? "" : "spec.parameters.interfaceSysctlIPv6.%s:
-    must be a whole number, not %s\n".format([k1, x2]))))[0]).join("") : "spec.parameters.interfaceSysctlIPv6: must
-    be an object, not %s\n".format([x0])))[0] : ""), ("inherit" in s["parameters"] ? [s["parameters"]["inherit"]].map(x0,
+    be an object, not %s\n".format([x0])))[0] : "")].join("") : "").split("\n"))].map(m, m[0].filter(line, line
+    != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added46
+  expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? [("interfaceSysctlIPv6" in
+    s["parameters"] ? [s["parameters"]["interfaceSysctlIPv6"]].map(x0, (type(x0) == null_type ? "" : type(x0) ==
+    map ? x0.map(k1, [x0[k1]].map(x2, (type(x2) == null_type ? "" : ((type(x2) == string || type(x2) == bool ||
+    type(x2) == int) && string(x2).matches("^([\\s\\S]*)$") ? "" : "spec.parameters.interfaceSysctlIPv6.%s: must
+    be a whole number, not %s\n".format([k1, x2]))))[0]).join("") : "spec.parameters.interfaceSysctlIPv6: must be
+    an object, not %s\n".format([x0])))[0] : ""), ("inherit" in s["parameters"] ? [s["parameters"]["inherit"]].map(x0,
     (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1) == null_type ? "" : (type(v1) == string
     && ["addresses", "neighbours", "routes"].exists(c, c.lowerAscii() == v1.lowerAscii()) ? "" : "spec.parameters.inherit:
     must be addresses or neighbours or routes, not %s\n".format([v1])))).join("") : "spec.parameters.inherit: must
     be a list, not %s\n".format([x0])))[0] : ""), ("addressFrom" in s["parameters"] ? [s["parameters"]["addressFrom"]].map(x0,
     (type(x0) == null_type ? "" : type(x0) == map ? x0.map(k1, [x0[k1]].map(x2, (type(x2) == null_type ? "" : (type(x2)
     == string ? "" : "spec.parameters.addressFrom.%s: must be a string, not %s\n".format([k1, x2]))))[0]).join("")
-    : "spec.parameters.addressFrom: must be an object, not %s\n".format([x0])))[0] : ""), ("rules" in s["parameters"]
+    : "spec.parameters.addressFrom: must be an object, not %s\n".format([x0])))[0] : "")].join("") : "").split("\n"))].map(m,
+    m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added47
+  expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? ("rules" in s["parameters"]
     ? [s["parameters"]["rules"]].map(x0, (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1) ==
     null_type ? "" : type(v1) == map ? [[["table", "source", "destination", "priority"]].map(known, v1.map(key,
     !(key in known) && v1[key] != null, "spec.parameters.rules.%s: is not a known key%s\n".format([key, dyn([known.filter(k,
@@ -728,7 +675,10 @@ variables:
     == null_type ? "" : (((type(x2) == int || (type(x2) == string || type(x2) == double) && string(x2).matches("^(-?(0|[1-9][0-9]{0,17}))$")))
     && int(x2) >= 0 && int(x2) <= 4294967295 ? "" : "spec.parameters.rules.priority: must be an integer from 0 to
     4294967295, not %s\n".format([x2]))))[0] : "")].join("") : "spec.parameters.rules: must be an object, not %s\n".format([v1]))).join("")
-    : "spec.parameters.rules: must be a list, not %s\n".format([x0])))[0] : ""), ("sourceRouting" in s["parameters"]
+    : "spec.parameters.rules: must be a list, not %s\n".format([x0])))[0] : "") : "").split("\n"))].map(m, m[0].filter(line,
+    line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added48
+  expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? [("sourceRouting" in s["parameters"]
     ? [s["parameters"]["sourceRouting"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == bool || (type(x0) ==
     string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
     ? "" : "spec.parameters.sourceRouting: must be true or false, not %s\n".format([x0]))))[0] : ""), ("keepClusterRoutes"
@@ -747,33 +697,42 @@ variables:
     -]|^[0:]+ffff:|/0[0-9]"))) ? "" : type(v1) == string && isCIDR(v1) ? "spec.parameters.clusterNetworks: %s has
     host bits; its whole subnet is %s\n".format([v1, dyn(string(cidr(v1).masked()))]) : "spec.parameters.clusterNetworks:
     must be a network such as 192.0.2.0/24, not %s\n".format([v1])))).join("") : "spec.parameters.clusterNetworks:
-    must be a list, not %s\n".format([x0])))[0] : ""), ("vrf" in s["parameters"] ? [s["parameters"]["vrf"]].map(x0,
-    (type(x0) == null_type ? "" : type(x0) == map ? [[["name", "table"]].map(known, x0.map(key, !(key in known)
-    && x0[key] != null, "spec.parameters.vrf.%s: is not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}")
-    == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean " + near.join(" or ") + "?"
-    : "; known are " + known.join(", "))[0])])).join(""))[0], ("name" in x0 ? [x0["name"]].map(x1, (type(x1) ==
-    null_type ? "" : ((type(x1) == string) && x1.matches("^[!-~]{1,15}$") && !x1.matches("[/:%]|^(lo|all|default|[.][.]?)$")
-    ? "" : "spec.parameters.vrf.name: must be an interface name of at most 15 characters, without /, : and %%, and
-    not lo, not %s\n".format([x1]))))[0] : ""), ("table" in x0 ? [x0["table"]].map(x1, (type(x1) == null_type ?
-    "" : (((type(x1) == int || (type(x1) == string || type(x1) == double) && string(x1).matches("^(-?(0|[1-9][0-9]{0,17}))$")))
-    && int(x1) >= 1 && int(x1) <= 4294967295 ? "" : "spec.parameters.vrf.table: must be an integer from 1 to 4294967295,
-    not %s\n".format([x1]))))[0] : "")].join("") : "spec.parameters.vrf: must be an object, not %s\n".format([x0])))[0]
-    : ""), ("neighbours" in s["parameters"] ? [s["parameters"]["neighbours"]].map(x0, (type(x0) == null_type ? ""
-    : type(x0) == list ? x0.map(v1, (type(v1) == null_type ? "" : type(v1) == map ? [[["address", "mac"]].map(known,
-    v1.map(key, !(key in known) && v1[key] != null, "spec.parameters.neighbours.%s: is not a known key%s\n".format([key,
+    must be a list, not %s\n".format([x0])))[0] : "")].join("") : "").split("\n"))].map(m, m[0].filter(line, line
+    != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added49
+  expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? ("vrf" in s["parameters"]
+    ? [s["parameters"]["vrf"]].map(x0, (type(x0) == null_type ? "" : type(x0) == map ? [[["name", "table"]].map(known,
+    x0.map(key, !(key in known) && x0[key] != null, "spec.parameters.vrf.%s: is not a known key%s\n".format([key,
     dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near)
     > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0],
-    ("address" in v1 ? [v1["address"]].map(x2, (type(x2) == null_type ? "" : (type(x2) == string && (isIP(x2) ||
-    x2.matches("^([0-9a-fA-F:.]+)$") && (x2.matches("(?i)[^0-9a-f:./ -]|^[0:]+ffff:|/0[0-9]"))) ? "" : "spec.parameters.neighbours.address:
-    must be an IP address, not %s\n".format([x2]))))[0] : ""), ("mac" in v1 ? [v1["mac"]].map(x2, (type(x2) == null_type
-    ? "" : ((type(x2) == string) && string(x2).matches("^([0-9a-fA-F]{2}([:-][0-9a-fA-F]{2}){5}|[0-9a-fA-F]{4}([.:-][0-9a-fA-F]{4}){2}|(0x)?[0-9a-fA-F]{12}|[0-9a-fA-F]{2}([:-][0-9a-fA-F]{2}){19}|[0-9a-fA-F]{4}([.:-][0-9a-fA-F]{4}){9}|(0x)?[0-9a-fA-F]{40})$")
+    ("name" in x0 ? [x0["name"]].map(x1, (type(x1) == null_type ? "" : ((type(x1) == string) && x1.matches("^[!-~]{1,15}$")
+    && !x1.matches("[/:%]|^(lo|all|default|[.][.]?)$") ? "" : "spec.parameters.vrf.name: must be an interface name
+    of at most 15 characters, without /, : and %%, and not lo, not %s\n".format([x1]))))[0] : ""), ("table" in x0
+    ? [x0["table"]].map(x1, (type(x1) == null_type ? "" : (((type(x1) == int || (type(x1) == string || type(x1)
+    == double) && string(x1).matches("^(-?(0|[1-9][0-9]{0,17}))$"))) && int(x1) >= 1 && int(x1) <= 4294967295 ?
+    "" : "spec.parameters.vrf.table: must be an integer from 1 to 4294967295, not %s\n".format([x1]))))[0] : "")].join("")
+    : "spec.parameters.vrf: must be an object, not %s\n".format([x0])))[0] : "") : "").split("\n"))].map(m, m[0].filter(line,
+    line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added50
+  expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? ("neighbours" in s["parameters"]
+    ? [s["parameters"]["neighbours"]].map(x0, (type(x0) == null_type ? "" : type(x0) == list ? x0.map(v1, (type(v1)
+    == null_type ? "" : type(v1) == map ? [[["address", "mac"]].map(known, v1.map(key, !(key in known) && v1[key]
+    != null, "spec.parameters.neighbours.%s: is not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}")
+    == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean " + near.join(" or ") + "?"
+    : "; known are " + known.join(", "))[0])])).join(""))[0], ("address" in v1 ? [v1["address"]].map(x2, (type(x2)
+    == null_type ? "" : (type(x2) == string && (isIP(x2) || x2.matches("^([0-9a-fA-F:.]+)$") && (x2.matches("(?i)[^0-9a-f:./
+    -]|^[0:]+ffff:|/0[0-9]"))) ? "" : "spec.parameters.neighbours.address: must be an IP address, not %s\n".format([x2]))))[0]
+    : ""), ("mac" in v1 ? [v1["mac"]].map(x2, (type(x2) == null_type ? "" : ((type(x2) == string) && string(x2).matches("^([0-9a-fA-F]{2}([:-][0-9a-fA-F]{2}){5}|[0-9a-fA-F]{4}([.:-][0-9a-fA-F]{4}){2}|(0x)?[0-9a-fA-F]{12}|[0-9a-fA-F]{2}([:-][0-9a-fA-F]{2}){19}|[0-9a-fA-F]{4}([.:-][0-9a-fA-F]{4}){9}|(0x)?[0-9a-fA-F]{40})$")
     ? "" : "spec.parameters.neighbours.mac: must be a MAC address such as 02:00:00:00:00:01, not %s\n".format([x2]))))[0]
     : "")].join("") : "spec.parameters.neighbours: must be an object, not %s\n".format([v1]))).join("") : "spec.parameters.neighbours:
-    must be a list, not %s\n".format([x0])))[0] : ""), ("ethtool" in s["parameters"] ? [s["parameters"]["ethtool"]].map(x0,
-    (type(x0) == null_type ? "" : type(x0) == map ? [[["features", "privateFlags", "rings", "channels"]].map(known,
-    x0.map(key, !(key in known) && x0[key] != null, "spec.parameters.ethtool.%s: is not a known key%s\n".format([key,
-    dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near)
-    > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0],
+    must be a list, not %s\n".format([x0])))[0] : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" &&
+    !(size(m) > 1 && line in m[1])))[0]'
+- name: added51
+  expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? ("ethtool" in s["parameters"]
+    ? [s["parameters"]["ethtool"]].map(x0, (type(x0) == null_type ? "" : type(x0) == map ? [[["features", "privateFlags",
+    "rings", "channels"]].map(known, x0.map(key, !(key in known) && x0[key] != null, "spec.parameters.ethtool.%s:
+    is not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near,
+    size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0],
     ("features" in x0 ? [x0["features"]].map(x1, (type(x1) == null_type ? "" : type(x1) == map ? x1.map(k2, [x1[k2]].map(x3,
     (type(x3) == null_type ? "" : ((type(x3) == bool || (type(x3) == string || type(x3) == int) && string(x3).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
     ? "" : "spec.parameters.ethtool.features.%s: must be true or false, not %s\n".format([k2, x3]))))[0]).join("")
@@ -812,13 +771,17 @@ variables:
     == null_type ? "" : ((type(x2) == int || (type(x2) == string || type(x2) == double) && string(x2).matches("^(-?(0|[1-9][0-9]{0,17}))$"))
     ? "" : "spec.parameters.ethtool.channels.combined: must be a whole number, not %s\n".format([x2]))))[0] : "")].join("")
     : "spec.parameters.ethtool.channels: must be an object, not %s\n".format([x1])))[0] : "")].join("") : "spec.parameters.ethtool:
-    must be an object, not %s\n".format([x0])))[0] : ""), ("gsoMaxSize" in s["parameters"] ? [s["parameters"]["gsoMaxSize"]].map(x0,
-    (type(x0) == null_type ? "" : (((type(x0) == int || (type(x0) == string || type(x0) == double) && string(x0).matches("^(-?(0|[1-9][0-9]{0,17}))$")))
-    && int(x0) >= 1 && int(x0) <= 524280 ? "" : "spec.parameters.gsoMaxSize: must be an integer from 1 to 524280,
-    not %s\n".format([x0]))))[0] : ""), ("groMaxSize" in s["parameters"] ? [s["parameters"]["groMaxSize"]].map(x0,
-    (type(x0) == null_type ? "" : (((type(x0) == int || (type(x0) == string || type(x0) == double) && string(x0).matches("^(-?(0|[1-9][0-9]{0,17}))$")))
-    && int(x0) >= 1 && int(x0) <= 524280 ? "" : "spec.parameters.groMaxSize: must be an integer from 1 to 524280,
-    not %s\n".format([x0]))))[0] : ""), ("gsoIPv4MaxSize" in s["parameters"] ? [s["parameters"]["gsoIPv4MaxSize"]].map(x0,
+    must be an object, not %s\n".format([x0])))[0] : "") : "").split("\n"))].map(m, m[0].filter(line, line != ""
+    && !(size(m) > 1 && line in m[1])))[0]'
+- name: added52
+  expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? [("gsoMaxSize" in s["parameters"]
+    ? [s["parameters"]["gsoMaxSize"]].map(x0, (type(x0) == null_type ? "" : (((type(x0) == int || (type(x0) == string
+    || type(x0) == double) && string(x0).matches("^(-?(0|[1-9][0-9]{0,17}))$"))) && int(x0) >= 1 && int(x0) <= 524280
+    ? "" : "spec.parameters.gsoMaxSize: must be an integer from 1 to 524280, not %s\n".format([x0]))))[0] : ""),
+    ("groMaxSize" in s["parameters"] ? [s["parameters"]["groMaxSize"]].map(x0, (type(x0) == null_type ? "" : (((type(x0)
+    == int || (type(x0) == string || type(x0) == double) && string(x0).matches("^(-?(0|[1-9][0-9]{0,17}))$"))) &&
+    int(x0) >= 1 && int(x0) <= 524280 ? "" : "spec.parameters.groMaxSize: must be an integer from 1 to 524280, not
+    %s\n".format([x0]))))[0] : ""), ("gsoIPv4MaxSize" in s["parameters"] ? [s["parameters"]["gsoIPv4MaxSize"]].map(x0,
     (type(x0) == null_type ? "" : (((type(x0) == int || (type(x0) == string || type(x0) == double) && string(x0).matches("^(-?(0|[1-9][0-9]{0,17}))$")))
     && int(x0) >= 1 && int(x0) <= 524280 ? "" : "spec.parameters.gsoIPv4MaxSize: must be an integer from 1 to 524280,
     not %s\n".format([x0]))))[0] : ""), ("groIPv4MaxSize" in s["parameters"] ? [s["parameters"]["groIPv4MaxSize"]].map(x0,
@@ -829,17 +792,22 @@ variables:
     && int(x0) >= 0 && int(x0) <= 1000000 ? "" : "spec.parameters.txQueueLength: must be an integer from 0 to 1000000,
     not %s\n".format([x0]))))[0] : ""), ("promiscuous" in s["parameters"] ? [s["parameters"]["promiscuous"]].map(x0,
     (type(x0) == null_type ? "" : ((type(x0) == bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
-    ? "" : "spec.parameters.promiscuous: must be true or false, not %s\n".format([x0]))))[0] : ""), ("allMulticast"
-    in s["parameters"] ? [s["parameters"]["allMulticast"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == bool
-    || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
-    ? "" : "spec.parameters.allMulticast: must be true or false, not %s\n".format([x0]))))[0] : ""), ("rateLimit"
-    in s["parameters"] ? [s["parameters"]["rateLimit"]].map(x0, (type(x0) == null_type ? "" : type(x0) == map ?
-    [[["ingress", "egress", "ingressBurst", "egressBurst"]].map(known, x0.map(key, !(key in known) && x0[key] !=
-    null, "spec.parameters.rateLimit.%s: is not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}")
-    == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean " + near.join(" or ") + "?"
-    : "; known are " + known.join(", "))[0])])).join(""))[0], ("ingress" in x0 ? [x0["ingress"]].map(x1, (type(x1)
-    == null_type ? "" : (((type(x1) == int || (type(x1) == string || type(x1) == double || type(x1) == double) &&
-    string(x1).matches("^([+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?([nuPE]|[PE]i|
+    ? "" : "spec.parameters.promiscuous: must be true or false, not %s\n".format([x0]))))[0] : "")].join("") : "").split("\n"))].map(m,
+    m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added53
+  expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? ("allMulticast" in s["parameters"]
+    ? [s["parameters"]["allMulticast"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == bool || (type(x0) ==
+    string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+    ? "" : "spec.parameters.allMulticast: must be true or false, not %s\n".format([x0]))))[0] : "") : "").split("\n"))].map(m,
+    m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added54
+  expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? ("rateLimit" in s["parameters"]
+    ? [s["parameters"]["rateLimit"]].map(x0, (type(x0) == null_type ? "" : type(x0) == map ? [[["ingress", "egress",
+    "ingressBurst", "egressBurst"]].map(known, x0.map(key, !(key in known) && x0[key] != null, "spec.parameters.rateLimit.%s:
+    is not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near,
+    size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0],
+    ("ingress" in x0 ? [x0["ingress"]].map(x1, (type(x1) == null_type ? "" : (((type(x1) == int || (type(x1) ==
+    string || type(x1) == double || type(x1) == double) && string(x1).matches("^([+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?([nuPE]|[PE]i|
     ?([kKmMgGtT]i?)?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?))$"))) && (type(x1) == string || double(x1) >= 8000.0
     && double(x1) <= 1000000000000000.0) ? "" : "spec.parameters.rateLimit.ingress: must be bits per second from
     8k to 1P, such as 100M, not %s\n".format([x1]))))[0] : ""), ("egress" in x0 ? [x0["egress"]].map(x1, (type(x1)
@@ -854,12 +822,16 @@ variables:
     (type(x1) == null_type ? "" : (((type(x1) == int || (type(x1) == string || type(x1) == double) && string(x1).matches("^(-?(0|[1-9][0-9]{0,17}))$")))
     && int(x1) >= 1 && int(x1) <= 4294967295 ? "" : "spec.parameters.rateLimit.egressBurst: must be an integer from
     1 to 4294967295, not %s\n".format([x1]))))[0] : "")].join("") : "spec.parameters.rateLimit: must be an object,
-    not %s\n".format([x0])))[0] : ""), ("podSysctls" in s["parameters"] ? [s["parameters"]["podSysctls"]].map(x0,
-    (type(x0) == null_type ? "" : type(x0) == map ? x0.map(k1, [x0[k1]].map(x2, (type(x2) == null_type ? "" : ((type(x2)
-    == string || type(x2) == bool || type(x2) == int) && string(x2).matches("^([\\s\\S]*)$") ? "" : "spec.parameters.podSysctls.%s:
-    must be a whole number, not %s\n".format([k1, x2]))))[0]).join("") : "spec.parameters.podSysctls: must be an
-    object, not %s\n".format([x0])))[0] : ""), ("forwarding" in s["parameters"] ? [s["parameters"]["forwarding"]].map(x0,
-    (type(x0) == null_type ? "" : ((type(x0) == bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+    not %s\n".format([x0])))[0] : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 &&
+    line in m[1])))[0]'
+- name: added55
+  expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? [("podSysctls" in s["parameters"]
+    ? [s["parameters"]["podSysctls"]].map(x0, (type(x0) == null_type ? "" : type(x0) == map ? x0.map(k1, [x0[k1]].map(x2,
+    (type(x2) == null_type ? "" : ((type(x2) == string || type(x2) == bool || type(x2) == int) && string(x2).matches("^([\\s\\S]*)$")
+    ? "" : "spec.parameters.podSysctls.%s: must be a whole number, not %s\n".format([k1, x2]))))[0]).join("") :
+    "spec.parameters.podSysctls: must be an object, not %s\n".format([x0])))[0] : ""), ("forwarding" in s["parameters"]
+    ? [s["parameters"]["forwarding"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == bool || (type(x0) == string
+    || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
     ? "" : "spec.parameters.forwarding: must be true or false, not %s\n".format([x0]))))[0] : ""), ("dhcp" in s["parameters"]
     ? "spec.parameters.dhcp: write spec.dhcp instead\n" : ""), ("dhcpDefaultRoute" in s["parameters"] ? [s["parameters"]["dhcpDefaultRoute"]].map(x0,
     (type(x0) == null_type ? "" : (type(x0) == string && ["preferred", "fallback"].exists(c, c.lowerAscii() == x0.lowerAscii())
@@ -872,9 +844,12 @@ variables:
     ? "" : "spec.parameters.detectConflicts: must be true or false, not %s\n".format([x0]))))[0] : ""), ("detachEbpf"
     in s["parameters"] ? [s["parameters"]["detachEbpf"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == bool
     || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
-    ? "" : "spec.parameters.detachEbpf: must be true or false, not %s\n".format([x0]))))[0] : ""), ("requestedAddresses"
-    in s["parameters"] ? [s["parameters"]["requestedAddresses"]].map(x0, (type(x0) == null_type ? "" : type(x0)
-    == list ? x0.map(v1, (type(v1) == null_type ? "" : (type(v1) == string && (isIP(v1) || isCIDR(v1) || v1.matches("^([0-9a-fA-F:.]+(/[0-9]+)?)$")
+    ? "" : "spec.parameters.detachEbpf: must be true or false, not %s\n".format([x0]))))[0] : "")].join("") : "").split("\n"))].map(m,
+    m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added56
+  expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? [("requestedAddresses" in
+    s["parameters"] ? [s["parameters"]["requestedAddresses"]].map(x0, (type(x0) == null_type ? "" : type(x0) ==
+    list ? x0.map(v1, (type(v1) == null_type ? "" : (type(v1) == string && (isIP(v1) || isCIDR(v1) || v1.matches("^([0-9a-fA-F:.]+(/[0-9]+)?)$")
     && (v1.matches("(?i)[^0-9a-f:./ -]|^[0:]+ffff:|/0[0-9]"))) ? "" : type(v1) == string && isCIDR(v1) ? "spec.parameters.requestedAddresses:
     %s has host bits; its whole subnet is %s\n".format([v1, dyn(string(cidr(v1).masked()))]) : "spec.parameters.requestedAddresses:
     must be an IP address, not %s\n".format([v1])))).join("") : "spec.parameters.requestedAddresses: must be a list,
@@ -886,11 +861,14 @@ variables:
     (type(x1) == null_type ? "" : (type(x1) == string ? "" : "spec.parameters.ipamClaim.name: must be a string,
     not %s\n".format([x1]))))[0] : ""), ("network" in x0 ? [x0["network"]].map(x1, (type(x1) == null_type ? "" :
     (type(x1) == string ? "" : "spec.parameters.ipamClaim.network: must be a string, not %s\n".format([x1]))))[0]
-    : "")].join("") : "spec.parameters.ipamClaim: must be an object, not %s\n".format([x0])))[0] : ""), ("reportAs"
-    in s["parameters"] ? [s["parameters"]["reportAs"]].map(x0, (type(x0) == null_type ? "" : type(x0) == map ? [[["name",
-    "dns"]].map(known, x0.map(key, !(key in known) && x0[key] != null, "spec.parameters.reportAs.%s: is not a known
-    key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near,
-    size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0],
+    : "")].join("") : "spec.parameters.ipamClaim: must be an object, not %s\n".format([x0])))[0] : "")].join("")
+    : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added57
+  expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? ("reportAs" in s["parameters"]
+    ? [s["parameters"]["reportAs"]].map(x0, (type(x0) == null_type ? "" : type(x0) == map ? [[["name", "dns"]].map(known,
+    x0.map(key, !(key in known) && x0[key] != null, "spec.parameters.reportAs.%s: is not a known key%s\n".format([key,
+    dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near)
+    > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0],
     ("name" in x0 ? [x0["name"]].map(x1, (type(x1) == null_type ? "" : (type(x1) == string ? "" : "spec.parameters.reportAs.name:
     must be a string, not %s\n".format([x1]))))[0] : ""), ("dns" in x0 ? [x0["dns"]].map(x1, (type(x1) == null_type
     ? "" : type(x1) == map ? [[["nameservers", "domain", "search", "options"]].map(known, x1.map(key, !(key in known)
@@ -908,13 +886,16 @@ variables:
     type(x2) == list ? x2.map(v3, (type(v3) == null_type ? "" : (type(v3) == string ? "" : "spec.parameters.reportAs.dns.options:
     must be a string, not %s\n".format([v3])))).join("") : "spec.parameters.reportAs.dns.options: must be a list,
     not %s\n".format([x2])))[0] : "")].join("") : "spec.parameters.reportAs.dns: must be an object, not %s\n".format([x1])))[0]
-    : "")].join("") : "spec.parameters.reportAs: must be an object, not %s\n".format([x0])))[0] : ""), ("namespaces"
-    in s["parameters"] ? "spec.parameters.namespaces: write spec.namespaces instead\n" : ""), ("namespaceSelector"
-    in s["parameters"] ? "spec.parameters.namespaceSelector: write spec.namespaceSelector instead\n" : ""), ("allowed"
-    in s["parameters"] ? "spec.parameters.allowed: write spec.allowed instead\n" : ""), ("locked" in s["parameters"]
-    ? "spec.parameters.locked: write spec.allowed instead\n" : "")].join("") : "").split("\n"))].map(m, m[0].filter(line,
-    line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added38
+    : "")].join("") : "spec.parameters.reportAs: must be an object, not %s\n".format([x0])))[0] : "") : "").split("\n"))].map(m,
+    m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added58
+  expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? [("namespaces" in s["parameters"]
+    ? "spec.parameters.namespaces: write spec.namespaces instead\n" : ""), ("namespaceSelector" in s["parameters"]
+    ? "spec.parameters.namespaceSelector: write spec.namespaceSelector instead\n" : ""), ("allowed" in s["parameters"]
+    ? "spec.parameters.allowed: write spec.allowed instead\n" : ""), ("locked" in s["parameters"] ? "spec.parameters.locked:
+    write spec.allowed instead\n" : "")].join("") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m)
+    > 1 && line in m[1])))[0]'
+- name: added59
   expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? (s.type in ["macvlan", "ipvlan",
     "vlan"] ? [[["podIfName", "vlan", "mtu", "mac", "addresses", "routes", "interfaceSysctlIPv4", "interfaceSysctlIPv6",
     "inherit", "addressFrom", "rules", "sourceRouting", "keepClusterRoutes", "confineRoutes", "removeDefaultRoute",
@@ -928,7 +909,7 @@ variables:
     (type(x0) == null_type ? "" : ((type(x0) == bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
     ? "" : "spec.parameters.parentRdma: must be true or false, not %s\n".format([x0]))))[0] : "")].join("") : "")
     : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added39
+- name: added60
   expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? (s.type in ["bridge"] ? [[["podIfName",
     "vlan", "mtu", "mac", "addresses", "routes", "interfaceSysctlIPv4", "interfaceSysctlIPv6", "inherit", "addressFrom",
     "rules", "sourceRouting", "keepClusterRoutes", "confineRoutes", "removeDefaultRoute", "clusterNetworks", "vrf",
@@ -949,26 +930,9 @@ variables:
     ? "" : "spec.parameters.preserveDefaultVlan: must be true or false, not %s\n".format([x0]))))[0] : ""), ("spoofCheck"
     in s["parameters"] ? [s["parameters"]["spoofCheck"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == bool
     || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
-    ? "" : "spec.parameters.spoofCheck: must be true or false, not %s\n".format([x0]))))[0] : ""), ("portIsolation"
-    in s["parameters"] ? [s["parameters"]["portIsolation"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) ==
-    bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
-    ? "" : "spec.parameters.portIsolation: must be true or false, not %s\n".format([x0]))))[0] : ""), ("hairpin"
-    in s["parameters"] ? [s["parameters"]["hairpin"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == bool ||
-    (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
-    ? "" : "spec.parameters.hairpin: must be true or false, not %s\n".format([x0]))))[0] : ""), ("promiscuousBridge"
-    in s["parameters"] ? [s["parameters"]["promiscuousBridge"]].map(x0, (type(x0) == null_type ? "" : ((type(x0)
-    == bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
-    ? "" : "spec.parameters.promiscuousBridge: must be true or false, not %s\n".format([x0]))))[0] : ""), ("gatewayAddresses"
-    in s["parameters"] ? [s["parameters"]["gatewayAddresses"]].map(x0, (type(x0) == null_type ? "" : type(x0) ==
-    list ? x0.map(v1, (type(v1) == null_type ? "" : (type(v1) == string && (isCIDR(v1) || v1.matches("^([0-9a-fA-F:.]+/[0-9]+)$")
-    && (v1.matches("(?i)[^0-9a-f:./ -]|^[0:]+ffff:|/0[0-9]"))) ? "" : type(v1) == string && isCIDR(v1) ? "spec.parameters.gatewayAddresses:
-    %s has host bits; its whole subnet is %s\n".format([v1, dyn(string(cidr(v1).masked()))]) : "spec.parameters.gatewayAddresses:
-    must be an address with a prefix length, not %s\n".format([v1])))).join("") : "spec.parameters.gatewayAddresses:
-    must be a list, not %s\n".format([x0])))[0] : ""), ("leaveDown" in s["parameters"] ? [s["parameters"]["leaveDown"]].map(x0,
-    (type(x0) == null_type ? "" : ((type(x0) == bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
-    ? "" : "spec.parameters.leaveDown: must be true or false, not %s\n".format([x0]))))[0] : "")].join("") : "")
+    ? "" : "spec.parameters.spoofCheck: must be true or false, not %s\n".format([x0]))))[0] : "")].join("") : "")
     : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added40
+- name: added61
   expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? (s.type in ["sriov"] ? [[["podIfName",
     "vlan", "mtu", "mac", "addresses", "routes", "interfaceSysctlIPv4", "interfaceSysctlIPv6", "inherit", "addressFrom",
     "rules", "sourceRouting", "keepClusterRoutes", "confineRoutes", "removeDefaultRoute", "clusterNetworks", "vrf",
@@ -989,7 +953,49 @@ variables:
     ? "" : "spec.parameters.trust: must be true or false, not %s\n".format([x0]))))[0] : ""), ("spoofCheck" in s["parameters"]
     ? [s["parameters"]["spoofCheck"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == bool || (type(x0) == string
     || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
-    ? "" : "spec.parameters.spoofCheck: must be true or false, not %s\n".format([x0]))))[0] : ""), ("minTxRate"
+    ? "" : "spec.parameters.spoofCheck: must be true or false, not %s\n".format([x0]))))[0] : "")].join("") : "")
+    : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added62
+  expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? (s.type in ["netdev"] ? [[["podIfName",
+    "vlan", "mtu", "mac", "addresses", "routes", "interfaceSysctlIPv4", "interfaceSysctlIPv6", "inherit", "addressFrom",
+    "rules", "sourceRouting", "keepClusterRoutes", "confineRoutes", "removeDefaultRoute", "clusterNetworks", "vrf",
+    "neighbours", "ethtool", "gsoMaxSize", "groMaxSize", "gsoIPv4MaxSize", "groIPv4MaxSize", "txQueueLength", "promiscuous",
+    "allMulticast", "rateLimit", "podSysctls", "forwarding", "dhcp", "dhcpDefaultRoute", "dhcpSendHostname", "detectConflicts",
+    "detachEbpf", "requestedAddresses", "ipamClaim", "reportAs", "locked", "allowed", "namespaces", "namespaceSelector",
+    "linkPlugins", "driver", "resourceName", "needVhostNet"]].map(known, s["parameters"].map(key, !(key in known)
+    && s["parameters"][key] != null, "spec.parameters.%s: is not a known key%s\n".format([key, dyn([known.filter(k,
+    k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean
+    " + near.join(" or ") + "?" : "")[0])])).join(""))[0], ("driver" in s["parameters"] ? [s["parameters"]["driver"]].map(x0,
+    (type(x0) == null_type ? "" : (type(x0) == string && ["kernel", "vfio-pci"].exists(c, c.lowerAscii() == x0.lowerAscii())
+    ? "" : "spec.parameters.driver: must be kernel or vfio-pci, not %s\n".format([x0]))))[0] : ""), ("resourceName"
+    in s["parameters"] ? [s["parameters"]["resourceName"]].map(x0, (type(x0) == null_type ? "" : (type(x0) == string
+    ? "" : "spec.parameters.resourceName: must be a string, not %s\n".format([x0]))))[0] : ""), ("needVhostNet"
+    in s["parameters"] ? [s["parameters"]["needVhostNet"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == bool
+    || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+    ? "" : "spec.parameters.needVhostNet: must be true or false, not %s\n".format([x0]))))[0] : "")].join("") :
+    "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added63
+  expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? (s.type in ["bridge"] ? [("portIsolation"
+    in s["parameters"] ? [s["parameters"]["portIsolation"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) ==
+    bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+    ? "" : "spec.parameters.portIsolation: must be true or false, not %s\n".format([x0]))))[0] : ""), ("hairpin"
+    in s["parameters"] ? [s["parameters"]["hairpin"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == bool ||
+    (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+    ? "" : "spec.parameters.hairpin: must be true or false, not %s\n".format([x0]))))[0] : ""), ("promiscuousBridge"
+    in s["parameters"] ? [s["parameters"]["promiscuousBridge"]].map(x0, (type(x0) == null_type ? "" : ((type(x0)
+    == bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+    ? "" : "spec.parameters.promiscuousBridge: must be true or false, not %s\n".format([x0]))))[0] : ""), ("gatewayAddresses"
+    in s["parameters"] ? [s["parameters"]["gatewayAddresses"]].map(x0, (type(x0) == null_type ? "" : type(x0) ==
+    list ? x0.map(v1, (type(v1) == null_type ? "" : (type(v1) == string && (isCIDR(v1) || v1.matches("^([0-9a-fA-F:.]+/[0-9]+)$")
+    && (v1.matches("(?i)[^0-9a-f:./ -]|^[0:]+ffff:|/0[0-9]"))) ? "" : type(v1) == string && isCIDR(v1) ? "spec.parameters.gatewayAddresses:
+    %s has host bits; its whole subnet is %s\n".format([v1, dyn(string(cidr(v1).masked()))]) : "spec.parameters.gatewayAddresses:
+    must be an address with a prefix length, not %s\n".format([v1])))).join("") : "spec.parameters.gatewayAddresses:
+    must be a list, not %s\n".format([x0])))[0] : ""), ("leaveDown" in s["parameters"] ? [s["parameters"]["leaveDown"]].map(x0,
+    (type(x0) == null_type ? "" : ((type(x0) == bool || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+    ? "" : "spec.parameters.leaveDown: must be true or false, not %s\n".format([x0]))))[0] : "")].join("") : "")
+    : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added64
+  expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? (s.type in ["sriov"] ? [("minTxRate"
     in s["parameters"] ? [s["parameters"]["minTxRate"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == int
     || (type(x0) == string || type(x0) == double) && string(x0).matches("^(-?(0|[1-9][0-9]{0,17})|[0-9]{1,20}([.][0-9]{1,20})?
     ?([kKMgGtT](([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?|m?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)))$")) ? "" : "spec.parameters.minTxRate:
@@ -1010,26 +1016,7 @@ variables:
     s["parameters"] ? [s["parameters"]["guid"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == string) && string(x0).matches("^([0-9a-fA-F]{2}([:-][0-9a-fA-F]{2}){7}|[0-9a-fA-F]{4}([.:-][0-9a-fA-F]{4}){3}|(0x)?[0-9a-fA-F]{16})$")
     ? "" : "spec.parameters.guid: must be a GUID of eight bytes such as 02:00:00:00:00:00:00:01, not %s\n".format([x0]))))[0]
     : "")].join("") : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added41
-  expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? (s.type in ["netdev"] ? [[["podIfName",
-    "vlan", "mtu", "mac", "addresses", "routes", "interfaceSysctlIPv4", "interfaceSysctlIPv6", "inherit", "addressFrom",
-    "rules", "sourceRouting", "keepClusterRoutes", "confineRoutes", "removeDefaultRoute", "clusterNetworks", "vrf",
-    "neighbours", "ethtool", "gsoMaxSize", "groMaxSize", "gsoIPv4MaxSize", "groIPv4MaxSize", "txQueueLength", "promiscuous",
-    "allMulticast", "rateLimit", "podSysctls", "forwarding", "dhcp", "dhcpDefaultRoute", "dhcpSendHostname", "detectConflicts",
-    "detachEbpf", "requestedAddresses", "ipamClaim", "reportAs", "locked", "allowed", "namespaces", "namespaceSelector",
-    "linkPlugins", "driver", "resourceName", "needVhostNet"]].map(known, s["parameters"].map(key, !(key in known)
-    && s["parameters"][key] != null, "spec.parameters.%s: is not a known key%s\n".format([key, dyn([known.filter(k,
-    k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean
-    " + near.join(" or ") + "?" : "")[0])])).join(""))[0], ("driver" in s["parameters"] ? [s["parameters"]["driver"]].map(x0,
-    (type(x0) == null_type ? "" : (type(x0) == string && ["kernel", "vfio-pci"].exists(c, c.lowerAscii() == x0.lowerAscii())
-    ? "" : "spec.parameters.driver: must be kernel or vfio-pci, not %s\n".format([x0]))))[0] : ""), ("resourceName"
-    in s["parameters"] ? [s["parameters"]["resourceName"]].map(x0, (type(x0) == null_type ? "" : (type(x0) == string
-    ? "" : "spec.parameters.resourceName: must be a string, not %s\n".format([x0]))))[0] : ""), ("needVhostNet"
-    in s["parameters"] ? [s["parameters"]["needVhostNet"]].map(x0, (type(x0) == null_type ? "" : ((type(x0) == bool
-    || (type(x0) == string || type(x0) == int) && string(x0).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
-    ? "" : "spec.parameters.needVhostNet: must be true or false, not %s\n".format([x0]))))[0] : "")].join("") :
-    "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added42
+- name: added65
   expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? (s.type in ["macvlan", "ipvlan",
     "vlan", "bridge", "sriov", "netdev"] && "linkPlugins" in s["parameters"] && type(s["parameters"]["linkPlugins"])
     == map ? [("nodeAccess" in s["parameters"]["linkPlugins"] ? [s["parameters"]["linkPlugins"]["nodeAccess"]].map(x0,
@@ -1044,12 +1031,16 @@ variables:
     == null_type ? "" : type(x0) == map ? [[]].map(known, x0.map(key, !(key in known) && x0[key] != null, "spec.parameters.linkPlugins.policy.%s:
     is not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near,
     size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0]
-    : "spec.parameters.linkPlugins.policy: must be an object, not %s\n".format([x0])))[0] : ""), ("sourceCheck"
-    in s["parameters"]["linkPlugins"] ? [s["parameters"]["linkPlugins"]["sourceCheck"]].map(x0, (type(x0) == null_type
-    ? "" : type(x0) == map ? [[["addresses", "routed", "macs", "router", "dhcpServer", "netRaw"]].map(known, x0.map(key,
-    !(key in known) && x0[key] != null, "spec.parameters.linkPlugins.sourceCheck.%s: is not a known key%s\n".format([key,
-    dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near)
-    > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0],
+    : "spec.parameters.linkPlugins.policy: must be an object, not %s\n".format([x0])))[0] : "")].join("") : "")
+    : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added66
+  expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? (s.type in ["macvlan", "ipvlan",
+    "vlan", "bridge", "sriov", "netdev"] && "linkPlugins" in s["parameters"] && type(s["parameters"]["linkPlugins"])
+    == map ? ("sourceCheck" in s["parameters"]["linkPlugins"] ? [s["parameters"]["linkPlugins"]["sourceCheck"]].map(x0,
+    (type(x0) == null_type ? "" : type(x0) == map ? [[["addresses", "routed", "macs", "router", "dhcpServer", "netRaw"]].map(known,
+    x0.map(key, !(key in known) && x0[key] != null, "spec.parameters.linkPlugins.sourceCheck.%s: is not a known
+    key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near,
+    size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0],
     ("addresses" in x0 ? [x0["addresses"]].map(x1, (type(x1) == null_type ? "" : type(x1) == list ? x1.map(v2, (type(v2)
     == null_type ? "" : (type(v2) == string && (isIP(v2) && !ip(v2).isUnspecified() || isCIDR(v2) && cidr(v2) ==
     cidr(v2).masked() || v2.matches("^([0-9a-fA-F:.]+(/[0-9]+)?)$") && (v2.matches("(?i)[^0-9a-f:./ -]|^[0:]+ffff:|/0[0-9]")))
@@ -1075,23 +1066,28 @@ variables:
     : ""), ("netRaw" in x0 ? [x0["netRaw"]].map(x1, (type(x1) == null_type ? "" : (type(x1) == string && ["allow",
     "refuse"].exists(c, c.lowerAscii() == x1.lowerAscii()) ? "" : "spec.parameters.linkPlugins.sourceCheck.netRaw:
     must be allow or refuse, not %s\n".format([x1]))))[0] : "")].join("") : "spec.parameters.linkPlugins.sourceCheck:
-    must be an object, not %s\n".format([x0])))[0] : ""), ("rdma" in s["parameters"]["linkPlugins"] ? [s["parameters"]["linkPlugins"]["rdma"]].map(x0,
-    (type(x0) == null_type ? "" : type(x0) == map ? [[["deviceLists", "tos", "trafficClass"]].map(known, x0.map(key,
-    !(key in known) && x0[key] != null, "spec.parameters.linkPlugins.rdma.%s: is not a known key%s\n".format([key,
-    dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near)
-    > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0],
-    ("deviceLists" in x0 ? [x0["deviceLists"]].map(x1, (type(x1) == null_type ? "" : type(x1) == list ? x1.map(v2,
-    (type(v2) == null_type ? "" : (type(v2) == string && ["nccl", "ucx", "nvshmem"].exists(c, c.lowerAscii() ==
-    v2.lowerAscii()) ? "" : "spec.parameters.linkPlugins.rdma.deviceLists: must be nccl or ucx or nvshmem, not %s\n".format([v2])))).join("")
+    must be an object, not %s\n".format([x0])))[0] : "") : "") : "").split("\n"))].map(m, m[0].filter(line, line
+    != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added67
+  expression: '[variables.specs.map(s, ("parameters" in s && s["parameters"] != null ? (s.type in ["macvlan", "ipvlan",
+    "vlan", "bridge", "sriov", "netdev"] && "linkPlugins" in s["parameters"] && type(s["parameters"]["linkPlugins"])
+    == map ? ("rdma" in s["parameters"]["linkPlugins"] ? [s["parameters"]["linkPlugins"]["rdma"]].map(x0, (type(x0)
+    == null_type ? "" : type(x0) == map ? [[["deviceLists", "tos", "trafficClass"]].map(known, x0.map(key, !(key
+    in known) && x0[key] != null, "spec.parameters.linkPlugins.rdma.%s: is not a known key%s\n".format([key, dyn([known.filter(k,
+    k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean
+    " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0], ("deviceLists" in x0 ?
+    [x0["deviceLists"]].map(x1, (type(x1) == null_type ? "" : type(x1) == list ? x1.map(v2, (type(v2) == null_type
+    ? "" : (type(v2) == string && ["nccl", "ucx", "nvshmem"].exists(c, c.lowerAscii() == v2.lowerAscii()) ? "" :
+    "spec.parameters.linkPlugins.rdma.deviceLists: must be nccl or ucx or nvshmem, not %s\n".format([v2])))).join("")
     : "spec.parameters.linkPlugins.rdma.deviceLists: must be a list, not %s\n".format([x1])))[0] : ""), ("tos" in
     x0 ? [x0["tos"]].map(x1, (type(x1) == null_type ? "" : ((type(x1) == int || (type(x1) == string || type(x1)
     == double) && string(x1).matches("^(-?(0|[1-9][0-9]{0,17}))$")) ? "" : "spec.parameters.linkPlugins.rdma.tos:
     must be a whole number, not %s\n".format([x1]))))[0] : ""), ("trafficClass" in x0 ? [x0["trafficClass"]].map(x1,
     (type(x1) == null_type ? "" : ((type(x1) == int || (type(x1) == string || type(x1) == double) && string(x1).matches("^(-?(0|[1-9][0-9]{0,17}))$"))
     ? "" : "spec.parameters.linkPlugins.rdma.trafficClass: must be a whole number, not %s\n".format([x1]))))[0]
-    : "")].join("") : "spec.parameters.linkPlugins.rdma: must be an object, not %s\n".format([x0])))[0] : "")].join("")
-    : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added43
+    : "")].join("") : "spec.parameters.linkPlugins.rdma: must be an object, not %s\n".format([x0])))[0] : "") :
+    "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+- name: added68
   expression: '[variables.specs.map(s, [(s.type == "" ? "spec.type: must be one of macvlan, ipvlan, vlan, bridge,
     sriov, netdev, or the key of a plugin''s manager\n" : ""), (string(s.type).lowerAscii().replace("-", "").replace("_",
     "").matches("^(.?acvlan|.macvlan|amcvlan|m.?cvlan|m.acvlan|ma.?vlan|ma.cvlan|mac.?lan|mac.vlan|maclvan|macv.?an|macv.lan|macvaln|macvl.?n|macvl.an|macvla.?|macvla.n|macvlan|macvlan.|macvlan.?|macvlna|mavclan|mcavlan)$")
@@ -1170,7 +1166,7 @@ variables:
     && ("ranges" in s && !(s["ranges"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && s.ranges.exists(r, !r.contains(":"))
     ? "spec.ranges: an IPv4 range cannot be combined with dhcp; remove one of them\n" : "")].join("").split("\n"))].map(m,
     m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
-- name: added44
+- name: added69
   expression: '[variables.specs.map(s, (("gateways" in s && !(s["gateways"] in [dyn(null), dyn(""), dyn([]), dyn({})]))
     && !(("groups" in s && !(s["groups"] in [dyn(null), dyn(""), dyn([]), dyn({})])) && s.groups.exists(r, "ranges"
     in r && !(r["ranges"] in [dyn(null), dyn([])]))) ? s.gateways.map(g, !(g.matches("(?i)^fe[89ab]") || !isIP(g)
@@ -1258,19 +1254,34 @@ validations:
     == 0 && size(variables.added12) == 0 && size(variables.added13) == 0 && size(variables.added14) == 0 && size(variables.added15)
     == 0 && size(variables.added16) == 0 && size(variables.added17) == 0 && size(variables.added18) == 0 && size(variables.added19)
     == 0 && size(variables.added20) == 0 && size(variables.added21) == 0 && size(variables.added22) == 0 && size(variables.added23)
-    == 0 && size(variables.added24) == 0 && size(variables.added25) == 0 && size(variables.added26) == 0 && size(variables.added27)
-    == 0 && size(variables.added28) == 0 && size(variables.added29) == 0 && size(variables.added30) == 0 && size(variables.added31)
-    == 0 && size(variables.added32) == 0 && size(variables.added33) == 0 && size(variables.added34) == 0 && size(variables.added35)
-    == 0 && size(variables.added36) == 0 && size(variables.added37) == 0 && size(variables.added38) == 0 && size(variables.added39)
-    == 0 && size(variables.added40) == 0 && size(variables.added41) == 0 && size(variables.added42) == 0 && size(variables.added43)
-    == 0 && size(variables.added44) == 0
-  messageExpression: (variables.added0 + variables.added1 + variables.added2 + variables.added3 + variables.added4
+    == 0 && size(variables.added24) == 0 && size(variables.added25) == 0 && size(variables.added26) == 0 && (!("entry"
+    in variables.specs[0]) || size(variables.added27) == 0 && size(variables.added28) == 0 && size(variables.added29)
+    == 0 && size(variables.added30) == 0 && size(variables.added31) == 0 && size(variables.added32) == 0 && size(variables.added33)
+    == 0 && size(variables.added34) == 0 && size(variables.added35) == 0 && size(variables.added36) == 0 && size(variables.added37)
+    == 0 && size(variables.added38) == 0 && size(variables.added39) == 0) && (!("selectors" in variables.specs[0])
+    || size(variables.added40) == 0 && size(variables.added41) == 0) && (!("addressPool" in variables.specs[0])
+    || size(variables.added42) == 0 && size(variables.added43) == 0) && (!("allowed" in variables.specs[0]) || size(variables.added44)
+    == 0) && (!("parameters" in variables.specs[0]) || size(variables.added45) == 0 && size(variables.added46) ==
+    0 && size(variables.added47) == 0 && size(variables.added48) == 0 && size(variables.added49) == 0 && size(variables.added50)
+    == 0 && size(variables.added51) == 0 && size(variables.added52) == 0 && size(variables.added53) == 0 && size(variables.added54)
+    == 0 && size(variables.added55) == 0 && size(variables.added56) == 0 && size(variables.added57) == 0 && size(variables.added58)
+    == 0 && size(variables.added59) == 0 && size(variables.added60) == 0 && size(variables.added61) == 0 && size(variables.added62)
+    == 0 && size(variables.added63) == 0 && size(variables.added64) == 0 && size(variables.added65) == 0 && size(variables.added66)
+    == 0 && size(variables.added67) == 0) && size(variables.added68) == 0 && (!("gateways" in variables.specs[0])
+    || size(variables.added69) == 0)
+  messageExpression: '(variables.added0 + variables.added1 + variables.added2 + variables.added3 + variables.added4
     + variables.added5 + variables.added6 + variables.added7 + variables.added8 + variables.added9 + variables.added10
     + variables.added11 + variables.added12 + variables.added13 + variables.added14 + variables.added15 + variables.added16
     + variables.added17 + variables.added18 + variables.added19 + variables.added20 + variables.added21 + variables.added22
-    + variables.added23 + variables.added24 + variables.added25 + variables.added26 + variables.added27 + variables.added28
-    + variables.added29 + variables.added30 + variables.added31 + variables.added32 + variables.added33 + variables.added34
-    + variables.added35 + variables.added36 + variables.added37 + variables.added38 + variables.added39 + variables.added40
-    + variables.added41 + variables.added42 + variables.added43 + variables.added44).transformList(i, line, i <
-    5, line).join(" | ")
+    + variables.added23 + variables.added24 + variables.added25 + variables.added26 + ("entry" in variables.specs[0]
+    ? variables.added27 + variables.added28 + variables.added29 + variables.added30 + variables.added31 + variables.added32
+    + variables.added33 + variables.added34 + variables.added35 + variables.added36 + variables.added37 + variables.added38
+    + variables.added39 : []) + ("selectors" in variables.specs[0] ? variables.added40 + variables.added41 : [])
+    + ("addressPool" in variables.specs[0] ? variables.added42 + variables.added43 : []) + ("allowed" in variables.specs[0]
+    ? variables.added44 : []) + ("parameters" in variables.specs[0] ? variables.added45 + variables.added46 + variables.added47
+    + variables.added48 + variables.added49 + variables.added50 + variables.added51 + variables.added52 + variables.added53
+    + variables.added54 + variables.added55 + variables.added56 + variables.added57 + variables.added58 + variables.added59
+    + variables.added60 + variables.added61 + variables.added62 + variables.added63 + variables.added64 + variables.added65
+    + variables.added66 + variables.added67 : []) + variables.added68 + ("gateways" in variables.specs[0] ? variables.added69
+    : [])).transformList(i, line, i < 5, line).join(" | ")'
   message: the Network has a mistake; 'dragoman config check' shows it

@@ -266,3 +266,9 @@ def test_helm_fails_soon_for_a_mistake_that_only_the_controller_finds_and_waits_
     assert "Failed" in failure
     assert "deadline exceeded" not in failure
     assert "deadline exceeded" in install("waiting", LAN, "3s")
+
+
+def test_no_expression_is_long():
+    """One of 28,000 characters takes the API server as long to check as the rest of the policy."""
+    policy = yaml.safe_load((helm.DEPLOY / "chart/files/network-checks.yaml").read_text())
+    assert [each["name"] for each in policy["variables"] if len(each["expression"]) > 12_000] == []
