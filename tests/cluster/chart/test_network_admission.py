@@ -107,7 +107,7 @@ BAD = {
     "spec.failoverSeconds: needs fixed": {"failoverSeconds": 3},
     "spec.failoverSeconds: must be between 1 and 3600": FIXED | {"failoverSeconds": 0},
     "for no failover, remove the key": FIXED | {"failoverSeconds": "3601"},
-    "spec.failoverSeconds: must be a whole number": FIXED | {"failoverSeconds": [3]},
+    "spec.failoverSeconds: Invalid value": FIXED | {"failoverSeconds": [3]},
     "spec.vfCount: needs type: sriov": {"vfCount": 4},
     "spec.podIfName: every pod has eth0": {"podIfName": "eth0"},
 }
