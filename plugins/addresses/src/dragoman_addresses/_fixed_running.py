@@ -1,0 +1,103 @@
+"""Adds to ``dragoman explain`` which fixed address a running pod has, lacks or stands by for."""
+
+from collections.abc import Iterator, Sequence
+
+from dragoman_addresses import _updates
+from dragoman_addresses._down_nodes import down_nodes
+from dragoman_addresses.controller.claims import Usage, usages
+from dragoman_addresses.pool import _jobs
+from dragoman_addresses.pool._fixed import slots_of
+from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, Reservation
+from dragoman_addresses.spec import Pool
+from dragoman_hookspecs import AddressRole, Cause, ExplainSubject, Fact, JsonObject, ObjectReader
+from dragoman_kit.commands.kinds import RESOURCE_CLAIMS
+from dragoman_kit.commands.reader import once_per_reader
+from dragoman_kit.json_access import objects_at
+from dragoman_kit.pools import ipset
+from dragoman_kit.pools.fixed import Slot
+from dragoman_kit.wording import some
+
+
+def explain(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]) -> Iterator[Cause | Fact]:
+    """Yield what a pool's fixed addresses mean for a pod that has these addresses from it."""
+    yield from _of_role(request, pool, assigned)
+    yield from _of_running(pool, slots_of(pool, request.subject), assigned)
+
+
+def why_ranges(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]) -> str:
+    """Return why a Job's or an ownerless pod is not to have the address of the item that matches it, or ""."""
+    has_fixed = any(usage.address in pool.fixed_addresses for usage in assigned)
+    if has_fixed or not _jobs.may_use_ranges(pool, request.subject):
+        return ""
+    if (bodies := request.objects.list(ADDRESS_RESERVATIONS)) is not None:
+        return str(_jobs.kept_for(pool, request.subject, map(Reservation, bodies)) or "")
+    # A tenant may not list the reservations.
+    return "the fixed one is newer than this pod, or is kept for a workload that has had it last" if assigned else ""
+
+
+@once_per_reader
+def _pooled(objects: ObjectReader, namespace: str) -> list[Usage]:
+    claims = objects.list(RESOURCE_CLAIMS, namespace) or ()
+    return [usage for claim in claims for usage in usages(claim) if usage.pool]
+
+
+def _of_role(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]) -> Iterator[Cause | Fact]:
+    """Yield why a pod's link is muted, or who stands by for its addresses. Such pods are all in one namespace."""
+    own = assigned[0]
+    if request.stuck or not (own.role or own.address in pool.fixed_addresses):
+        return
+    addresses = " and ".join(str(ipset.ip(usage.address)) for usage in assigned if usage.interface == own.interface)
+    # The old pod of an update has no role. Few such pods have a standby, so that is worth no costly list.
+    of_namespace = _pooled(request.objects if own.role else request.nearby, own.namespace)
+    others = [usage for usage in of_namespace if usage.address == own.address and usage.pod_uid != own.pod_uid]
+
+    if own.role is AddressRole.UNCONFIRMED:
+        yield Cause(
+            text=f"{own.interface} is muted, because {addresses} may have moved while the link was down",
+            advice="it answers again once it has carrier, and the API server or its probe shows that no other pod does",
+        )
+    elif own.standby:
+        yield _standby(request, pool, own, addresses, others)
+    elif standbys := sorted(f"{usage.pod} on node {usage.node}" for usage in others if usage.standby):
+        yield Fact(text=f"it answers for {addresses}; on standby: {some(standbys)}", interface=own.interface)
+    elif own.role and pool.failover_seconds:
+        yield Fact(text=f"it answers for {addresses}; no pod is on standby", interface=own.interface)
+
+
+def _standby(request: ExplainSubject, pool: Pool, own: Usage, addresses: str, others: Sequence[Usage]) -> Cause:
+    down = down_nodes(request.nearby)
+    holder = min((usage for usage in others if usage.live), key=lambda usage: bool(down(usage.node)), default=None)
+    text = f"{own.interface} is a standby for {addresses}, and passes no packets"
+    if holder is None:
+        advice = "a standby takes over once the address is free and no other machine answers for it; see its events"
+        return Cause(text=text, advice=advice)
+
+    text += f" while pod {holder.namespace}/{holder.pod} on node {holder.node} has that"
+    if _updates.waits_for_subject(request, holder) and _is_unready(request.subject):
+        advice = "that old pod ends only once this one is ready; if this one needs the link to become ready"
+        return Cause(text=text, advice=f"{advice}, {_updates.end_old_pod_first(request)}")
+    advice = "nothing: a standby takes over when that pod has ended"
+    if pool.failover_seconds:
+        advice += f", or has been unready or without a working link for {pool.failover_seconds} s"
+    return Cause(text=text, advice=advice)
+
+
+def _is_unready(pod: JsonObject) -> bool:
+    conditions = objects_at(pod, "status", "conditions")
+    return any((each.get("type"), each.get("status")) == ("Ready", "False") for each in conditions)
+
+
+def _of_running(pool: Pool, slots: Sequence[Slot], assigned: Sequence[Usage]) -> Iterator[Cause | Fact]:
+    title = pool.origin or pool.title
+    interfaces = {usage.address: usage.interface for usage in assigned}
+    if slot := next((slot for slot in slots if interfaces.keys() >= set(slot.addresses)), None):
+        yield Fact(text=f"{title} fixes {slot} for this pod", interface=interfaces[slot.addresses[0]])
+    elif slots:
+        had = " and ".join(str(ipset.ip(address)) for address in interfaces)
+        text = f"{title} fixes {some([str(slot) for slot in slots])} for this pod, but it has {had}"
+        yield Cause(text=text, advice="recreate the pod, without requestedAddresses if its claim has any")
+
+    for item in pool.fixed:
+        for other in (each for each in item.slots if each not in slots and interfaces.keys() & set(each.addresses)):
+            text = f"{title} now fixes {other} for {item.user(other)}, which cannot start while this pod has it"
+            yield Cause(text=text, advice="recreate this pod, which then gets another address")
