@@ -1,6 +1,5 @@
 """``config check --cluster`` finds in a cluster whatever new pods would be refused for."""
 
-import asyncio
 import json
 import re
 
@@ -10,26 +9,15 @@ from click.testing import CliRunner
 from dragoman.cli.main import main
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox.apiserver import ApiServer
-from dragoman_testkit.sandbox.apiserver.resources import CORE, RESOURCES, Resource
-from plugins.check.tests.integration.config_objects import KINDS, config, config_map, network
+from plugins.check.tests.integration.config_objects import config, config_map, network
+from plugins.check.tests.integration.stored_objects import MORE_KINDS, check_cluster, named, store
 from tests.objects import workloads
 from tests.objects.addresses import address_pool
 
-MORE_KINDS = [
-    *KINDS,
-    Resource(group="apps", version="v1", plural="deployments", kind="Deployment"),
-    Resource(group="node.k8s.io", version="v1", plural="runtimeclasses", kind="RuntimeClass", namespaced=False),
-    Resource(group="k8s.cni.cncf.io", version="v1beta1", plural="multi-networkpolicies", kind="MultiNetworkPolicy"),
-]
 MACVLAN = objects.manager_is("macvlan")
 ON_ETH1 = f'{MACVLAN} && device.attributes["{objects.DRIVER}"].parentIfName == "eth1"'
 ADMIN = {"capabilities": {"add": ["NET_ADMIN"]}}
 NETWORKS = "k8s.v1.cni.cncf.io/networks"
-
-
-def named(api_version, kind, name, namespace=None, annotations=None, **fields):
-    metadata = {"name": name, "namespace": namespace, "annotations": annotations}
-    return {"apiVersion": api_version, "kind": kind, "metadata": {k: v for k, v in metadata.items() if v}, **fields}
 
 
 def own(kind, name, **fields):
@@ -145,30 +133,11 @@ REFUSED = {
 """What the output says, and the objects that it says so about."""
 
 
-def store(api, bodies):
-    """Store objects as they are, with their status."""
-    contents, resources = api.snapshot(), {resource.kind: resource for resource in (*CORE, *RESOURCES, *MORE_KINDS)}
-    for body in bodies:
-        contents.put(resources[body["kind"]], body)
-    api.restore(contents)
-
-
-@pytest.fixture
-def check(tmp_path):
-    async def run(api):
-        settings = tmp_path / "settings.yaml"
-        settings.write_text(json.dumps({"kubernetes": {"server": api.url}}))
-        arguments = ["--config", str(settings), "config", "check", "--cluster", "--strict"]
-        return await asyncio.to_thread(CliRunner().invoke, main, arguments)
-
-    return run
-
-
-async def test_each_refusal_is_found_in_a_cluster_and_in_its_dump(check):
+async def test_each_refusal_is_found_in_a_cluster_and_in_its_dump(tmp_path):
     bodies = [*CORRECT, *(body for group in REFUSED.values() for body in group)]
     async with ApiServer(extra=MORE_KINDS) as api:
         store(api, bodies)
-        live = await check(api)
+        live = await check_cluster(api, tmp_path)
     dump = CliRunner().invoke(main, ["config", "check", "-"], json.dumps({"kind": "List", "items": bodies}))
 
     assert "\ncluster: AddressPool open: " in live.output
@@ -179,27 +148,27 @@ async def test_each_refusal_is_found_in_a_cluster_and_in_its_dump(check):
         assert "Deployment default/web" not in result.output
 
 
-async def test_a_correct_cluster_passes_without_the_crds_of_other_projects(check):
+async def test_a_correct_cluster_passes_without_the_crds_of_other_projects(tmp_path):
     copy = own("NodeConfig", "a", annotations={"dragoman.dev/cluster-config": "old"}, spec={"unknown": 1})
     async with ApiServer() as api:
         store(api, [*(body for body in CORRECT if body["kind"] != "Deployment"), copy])
-        result = await check(api)
+        result = await check_cluster(api, tmp_path)
 
     assert (result.exit_code, result.output) == (0, "4 checked, 0 faults\n")
 
 
-async def test_a_kind_that_may_not_be_listed_fails_the_check(check):
+async def test_a_kind_that_may_not_be_listed_fails_the_check(tmp_path):
     async with ApiServer() as api:
         api.faults.forbid("resourceclaimtemplates")
-        result = await check(api)
+        result = await check_cluster(api, tmp_path)
 
     assert (result.exit_code, "you may not list them: resourceclaimtemplates" in result.output) == (1, True)
 
 
 @pytest.mark.parametrize("plural", ["servicecidrs", "nodes"])
-async def test_a_kind_that_is_only_compared_with_need_not_be_listed(check, plural):
+async def test_a_kind_that_is_only_compared_with_need_not_be_listed(tmp_path, plural):
     async with ApiServer() as api:
         api.faults.forbid(plural)
-        result = await check(api)
+        result = await check_cluster(api, tmp_path)
 
     assert (result.exit_code, "you may not list servicecidrs" in result.output) == (0, plural == "servicecidrs")

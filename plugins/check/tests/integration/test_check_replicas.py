@@ -10,13 +10,11 @@ from dragoman.cli.parameter_check import requests
 from dragoman_check._check import replicas
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox.apiserver import ApiServer
-from plugins.check.tests.integration.test_check_cluster import MACVLAN, MORE_KINDS, check, named, store
-
-__all__ = ["check"]
+from plugins.check.tests.integration.stored_objects import MORE_KINDS, check_cluster, named, store
 
 LIMIT = "deviceclass.resource.kubernetes.io/lan"
 SURROUNDINGS = [
-    objects.device_class("lan", MACVLAN, {"namespaces": ["shop"]}),
+    objects.device_class("lan", objects.manager_is("macvlan"), {"namespaces": ["shop"]}),
     named("node.k8s.io/v1", "RuntimeClass", "vm", handler="kata-qemu"),
 ]
 
@@ -52,14 +50,14 @@ MISTAKES = {
 
 
 @pytest.mark.parametrize(("kind", "spoil"), MISTAKES.values(), ids=MISTAKES)
-async def test_each_replica_with_a_mistake_is_reported_and_no_other(check, kind, spoil):
+async def test_each_replica_with_a_mistake_is_reported_and_no_other(tmp_path, kind, spoil):
     bodies = [body for number in range(5) for body in replica(number)]
     spoilt = [body for body in bodies if body["kind"] == kind][2:4]
     for body in spoilt:
         spoil(body)
     async with ApiServer(extra=MORE_KINDS) as api:
         store(api, [*SURROUNDINGS, *bodies])
-        result = await check(api)
+        result = await check_cluster(api, tmp_path)
 
     titles = {f"{body['kind']} {body['metadata']['namespace']}/{body['metadata']['name']}:": body for body in bodies}
     assert [body for title, body in titles.items() if title in result.output] == spoilt, result.output
