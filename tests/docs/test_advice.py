@@ -64,6 +64,7 @@ EVENT_ADVICE = {
     "DeviceLost": "migrate or restart the machine",
     "EndpointSliceRefused": "check the namespace's quota",
     "FixedAddressKept": "otherwise an item of its own",
+    "FixedAddressMissing": "to get that address",
     "Invalid": "correct the ClusterConfig",
     "LinkNotMuted": "check that the node's kernel has",
     "NeedsMultus": "keep Multus and the chart value",

@@ -19,7 +19,15 @@ from dragoman_hookspecs import (
 )
 from dragoman_kit.commands import options
 from dragoman_kit.pools import ipset
-lazy from dragoman_addresses import _bundle, _checks, _explainer, _fixed_explainer, _listing, _missing_pools
+lazy from dragoman_addresses import (
+    _bundle,
+    _checks,
+    _explainer,
+    _fixed_explainer,
+    _fixed_status,
+    _listing,
+    _missing_pools,
+)
 
 
 class AddressCommands:
@@ -53,6 +61,7 @@ class AddressCommands:
         request.add_status(_explainer.explain_status)
         request.add_status(_explainer.explain_waiting)
         request.add_status(_missing_pools.explain_missing_pools)
+        request.add_status(_fixed_status.notes)
 
 
 def command(connect: Connect) -> click.Command:

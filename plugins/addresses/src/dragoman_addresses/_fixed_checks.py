@@ -8,6 +8,7 @@ waits for the old one's address, and the rollout never finishes.
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Final
 
+from dragoman_addresses import _fixed_notes
 from dragoman_addresses._pod_links import KINDS, PodLink, Sources, standby_obstacle
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import ConfigWarning, Fault, JsonObject, RegisterChecks
@@ -23,6 +24,7 @@ _LASTING: Final = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet")
 def register(request: RegisterChecks, pools: Callable[[], Mapping[str, Pool]]) -> None:
     """Register the check of workloads. ``pools`` returns the valid pools, once their own check has run."""
     sources = Sources()
+    notes: list[str] = []
 
     def remember(bodies: Sequence[JsonObject]) -> list[list[Fault]]:
         sources.add(bodies)
@@ -30,10 +32,12 @@ def register(request: RegisterChecks, pools: Callable[[], Mapping[str, Pool]]) -
 
     def check(workloads: Sequence[JsonObject]) -> list[list[Fault]]:
         with_fixed = {name: pool for name, pool in pools().items() if pool.fixed}
+        notes.extend(_fixed_notes.notes(workloads, sources, with_fixed))
         return [list(stalls(workload, sources, with_fixed)) for workload in workloads]
 
     request.add_matching(_SOURCES, remember)
     request.add("*", "*", check)
+    request.add_notes(lambda: notes)
 
 
 def stalls(workload: JsonObject, sources: Sources, pools: Mapping[str, Pool]) -> Iterator[ConfigWarning]:

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from dragoman_addresses import _updates
 from dragoman_addresses._down_nodes import down_nodes
+from dragoman_addresses.controller import _missed_addresses
 from dragoman_addresses.controller.claims import Usage, usages
 from dragoman_addresses.pool import _jobs
 from dragoman_addresses.pool._fixed import slots_of
@@ -21,7 +22,7 @@ from dragoman_kit.wording import some
 def explain(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]) -> Iterator[Cause | Fact]:
     """Yield what a pool's fixed addresses mean for a pod that has these addresses from it."""
     yield from _of_role(request, pool, assigned)
-    yield from _of_running(pool, slots_of(pool, request.subject), assigned)
+    yield from _of_running(request, pool, slots_of(pool, request.subject), assigned)
 
 
 def why_ranges(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]) -> str:
@@ -30,7 +31,11 @@ def why_ranges(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]) -
     if has_fixed or not _jobs.may_use_ranges(pool, request.subject):
         return ""
     if (bodies := request.objects.list(ADDRESS_RESERVATIONS)) is not None:
-        return str(_jobs.kept_for(pool, request.subject, map(Reservation, bodies)) or "")
+        reservations = list(map(Reservation, bodies))
+        if kept := _jobs.kept_for(pool, request.subject, reservations):
+            return str(kept)
+        was_kept = assigned and _missed_addresses.was_kept(pool, request.subject, reservations)
+        return "the fixed one was kept for a workload when this pod started" if was_kept else ""
     # A tenant may not list the reservations.
     return "the fixed one is newer than this pod, or is kept for a workload that has had it last" if assigned else ""
 
@@ -87,15 +92,21 @@ def _is_unready(pod: JsonObject) -> bool:
     return any((each.get("type"), each.get("status")) == ("Ready", "False") for each in conditions)
 
 
-def _of_running(pool: Pool, slots: Sequence[Slot], assigned: Sequence[Usage]) -> Iterator[Cause | Fact]:
+def _of_running(
+    request: ExplainSubject, pool: Pool, slots: Sequence[Slot], assigned: Sequence[Usage]
+) -> Iterator[Cause | Fact]:
     title = pool.origin or pool.title
     interfaces = {usage.address: usage.interface for usage in assigned}
     if slot := next((slot for slot in slots if interfaces.keys() >= set(slot.addresses)), None):
         yield Fact(text=f"{title} fixes {slot} for this pod", interface=interfaces[slot.addresses[0]])
     elif slots:
-        had = " and ".join(str(ipset.ip(address)) for address in interfaces)
-        text = f"{title} fixes {some([str(slot) for slot in slots])} for this pod, but it has {had}"
-        yield Cause(text=text, advice="recreate the pod, without requestedAddresses if its claim has any")
+        # ``why_ranges`` has dealt with the rule for Jobs, so the reservations only refine the advice.
+        reservations = map(Reservation, request.objects.list(ADDRESS_RESERVATIONS) or ())
+        if missed := _missed_addresses.missed_address(pool, request.subject, assigned, reservations):
+            yield Cause(text=missed.text("this pod"), advice=missed.advice, reason=_missed_addresses.REASON)
+        elif any(usage.is_requested or usage.ipam_claim for usage in assigned):
+            fixed = some([str(slot) for slot in slots])
+            yield Fact(text=f"{title} fixes {fixed} for this pod, but requestedAddresses and an IPAMClaim go first")
 
     for item in pool.fixed:
         for other in (each for each in item.slots if each not in slots and interfaces.keys() & set(each.addresses)):

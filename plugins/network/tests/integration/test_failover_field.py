@@ -7,8 +7,6 @@ from click.testing import CliRunner
 
 from dragoman.cli.main import main
 from dragoman_kit.annotations import RECORD_ANNOTATION, PoolAnnotations
-from dragoman_network.translate import translate
-from dragoman_testkit.objects import DRIVER
 from plugins.network.tests.integration.world import LAN
 
 ITEM = {"namespace": "infra", "podLabels": {"app": "dns"}, "addresses": ["192.0.2.53"]}
@@ -81,14 +79,3 @@ def test_config_check_refuses_a_wrong_value_and_warns_of_one_without_effect(edit
 
     assert result.exit_code == code, result.output
     assert f"spec.failoverSeconds: {message}" in result.output if message else "failoverSeconds" not in result.output
-
-
-def test_explain_network_shows_the_addresses_that_fail_over():
-    body = network(failoverSeconds=3, fixed=[ITEM, {"namespace": "b", "statefulSet": "db", "addresses": ["192.0.2.9"]}])
-    objects = json.dumps([body, *translate(body, DRIVER).objects])
-
-    result = CliRunner().invoke(main, ["explain", "dnet/lan", "-o", "json", "-f", "-"], objects)
-
-    section = json.loads(result.stdout)["failover"]
-    assert "after 3 s" in section["summary"]
-    assert section["items"] == [{"addresses": "192.0.2.53", "for": "a pod of namespace infra with app=dns"}]

@@ -128,6 +128,12 @@ class FixedItem(NamedTuple):
         """Return the slots of which a matching pod gets one. ``ordinal`` is its number in its StatefulSet."""
         return self.slots[ordinal : ordinal + 1] if self.spec.stateful_set and ordinal is not None else self.slots
 
+    @property
+    def users(self) -> str:
+        """Whom its slots are for, such as ``StatefulSet data/db``."""
+        spec = self.spec
+        return f"StatefulSet {spec.namespace}/{spec.stateful_set}" if spec.stateful_set else self.user(self.slots[0])
+
     def user(self, slot: Slot) -> str:
         """Return whom one of its slots is for, such as ``pod data/db-0``."""
         spec = self.spec

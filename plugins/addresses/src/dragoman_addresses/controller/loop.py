@@ -20,6 +20,7 @@ lazy from dragoman_addresses.controller._failover.reconciler import Failovers
 lazy from dragoman_addresses.controller._fixed_uses import FixedUses
 lazy from dragoman_addresses.controller._ipam_claims import IpamClaims
 lazy from dragoman_addresses.controller._last_uses import LastUses
+lazy from dragoman_addresses.controller._missed_events import MissedEvents
 lazy from dragoman_addresses.controller._outside_pool import OutsidePool
 lazy from dragoman_addresses.controller._restored import RestoredObjects
 lazy from dragoman_addresses.controller._role_counts import RoleCounts
@@ -52,6 +53,7 @@ class AddressController:
         restored = RestoredObjects(cluster, self._context, watches)
         last_uses = LastUses(cluster, self._context, watches)
         fixed_uses = FixedUses(cluster, self._context, watches, self._settings.retention_seconds)
+        missed_events = MissedEvents(cluster, self._context, watches)
         outside_pool = OutsidePool(cluster, self._context, watches, self._settings.retention_seconds)
         dead_nodes = DeadNodes(cluster, self._context, watches, self._settings.grace_seconds)
         ipam_claims = IpamClaims(controllers.RepairLimiter(cluster), self._context, watches)
@@ -62,7 +64,7 @@ class AddressController:
         request.metrics(lambda: "".join(generate_latest(part).decode() for part in collectors))
         queues: list[controllers.WorkQueue[Any]] = [*accounting.queues, *duplicates.queues, *restored.queues]
         queues += (*reservations.queues, *dead_nodes.queues, *ipam_claims.queues, *entries.queues)
-        queues += (last_uses.queue, fixed_uses.queue, outside_pool.queue, failovers.queue)
+        queues += (last_uses.queue, fixed_uses.queue, outside_pool.queue, failovers.queue, *missed_events.queues)
         with closing(accounting), closing(ipam_claims), closing(entries), closing(failovers):
             controllers.run(request.stopped, watches.informers, queues)
 

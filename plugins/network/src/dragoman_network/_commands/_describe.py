@@ -22,7 +22,7 @@ from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.offers import Need, usable_offers
 from dragoman_kit.reports import NodeReport
 from dragoman_kit.wording import some
-from dragoman_network._commands import _failover
+from dragoman_network._commands import _fixed
 from dragoman_network._commands._in_force import translate_as_stored, versions_in_force
 from dragoman_network._state import _needs
 from dragoman_network._state._status import in_own_words
@@ -33,7 +33,7 @@ _BY_POD: Final = itemgetter("namespace", "pod")
 
 
 def describe(request: ExplainNetwork) -> Iterator[Section]:
-    """Yield the sections ``nodes``, ``pods`` and ``free``, and where they apply ``waiting`` and ``failover``."""
+    """Yield the sections ``nodes``, ``pods`` and ``free``, and where they apply ``waiting`` and ``fixed``."""
     name = request.network["metadata"]["name"]
     stored = versions_in_force(request.objects, request.driver).get(name) or Stored(name, {})
     listed = request.objects.list(kinds.CONFIG_FRAGMENTS) or ()
@@ -51,9 +51,8 @@ def describe(request: ExplainNetwork) -> Iterator[Section]:
 
     survey = Survey(request.objects, request.driver)
     yield _nodes(request, survey, needs, written)
-    yield from _pods(request, name)
+    yield from _pods(request, name, stored.pool or {})
     yield _free(request, survey, needs, stored)
-    yield from _failover.sections(stored.pool or {})
 
 
 def _nodes(request: ExplainNetwork, survey: Survey, needs: Sequence[Need], written: Translation | None) -> Section:
@@ -85,10 +84,13 @@ def _nodes(request: ExplainNetwork, survey: Survey, needs: Sequence[Need], writt
     return Section(key="nodes", summary=f"{len(parents)}/{len(rows)} offer it", rows=rows)
 
 
-def _pods(request: ExplainNetwork, name: str) -> Iterator[Section]:
+def _pods(request: ExplainNetwork, name: str, pool: JsonObject) -> Iterator[Section]:
     if unknown := _unknown(request, "pods", kinds.RESOURCE_CLAIMS):
         yield unknown
+        yield from _fixed.sections(pool, devices=None)
         return
+    has_fixed = bool(object_at(pool, "spec").get("fixed"))
+    pod_devices: list[_fixed.PodDevice] = []
     rows: list[JsonObject] = []
     waiting: list[JsonObject] = []
     for claim in request.objects.list(kinds.RESOURCE_CLAIMS) or ():
@@ -103,15 +105,16 @@ def _pods(request: ExplainNetwork, name: str) -> Iterator[Section]:
             waiting.append(claim)
         for device in devices:
             pod = pods.get(device.pod_uid) or next(iter(pods.values()), "")
-            place = {"namespace": namespace, "pod": pod, "node": nodes.get(device.name, "")}
-            role = {"role": str(device.status.role or "")}
-            rows.append(place | {"interface": device.interface, "addresses": list(device.ips)} | role)
-    if not any(row["role"] for row in rows):  # Only fixed addresses that can move between pods have one.
-        rows = [{key: value for key, value in row.items() if key != "role"} for row in rows]
+            node = nodes.get(device.name, "")
+            place = {"namespace": namespace, "pod": pod, "node": node}
+            rows.append(place | {"interface": device.interface, "addresses": list(device.ips)})
+            if has_fixed:
+                pod_devices.append(_fixed.PodDevice(namespace, pod, node, device))
 
     count = len({(row["namespace"], row["pod"]) for row in rows})
     summary = f"{count} with a link, and {len(waiting)} without" if waiting else str(count or "none")
     yield Section(key="pods", summary=summary, rows=sorted(rows, key=_BY_POD))
+    yield from _fixed.sections(pool, pod_devices)
     if waiting:
         yield _waiting(request, waiting)
 

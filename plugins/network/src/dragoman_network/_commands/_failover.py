@@ -1,10 +1,9 @@
-"""What ``config check``, ``config diff`` and ``explain network`` say about a Network's ``failoverSeconds``."""
+"""What ``config check`` and ``config diff`` say about a Network's ``failoverSeconds``."""
 
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, Section
-from dragoman_kit.annotations import PoolAnnotations
+from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject
 from dragoman_kit.json_access import object_at
 from dragoman_kit.pools.fixed import FixedItem
 from dragoman_kit.pools.spec import read_spec
@@ -13,7 +12,7 @@ from dragoman_network.spec import NetworkSpec
 from dragoman_network.translate import Translation
 
 KEY: Final = "failoverSeconds"
-_NO_ITEM: Final = "no item of fixed lets a pod stand by; that takes one pod's addresses, without mac and statefulSet"
+NO_ITEM: Final = "no item of fixed lets a pod stand by; that takes one pod's addresses, without mac and statefulSet"
 
 
 def warnings(network: JsonObject) -> Iterator[Fault]:
@@ -30,8 +29,8 @@ def warnings(network: JsonObject) -> Iterator[Fault]:
     if spec.dhcp or _default_routes.is_vfio(spec):
         link = "with DHCP" if spec.dhcp else "under vfio"
         yield ConfigWarning(f"spec.{KEY}", f"has no effect, because a link {link} cannot be muted for a standby")
-    elif (items := _items(_addresses.pool_spec(spec))) and not any(item.allows_standby for item in items):
-        yield ConfigWarning(f"spec.{KEY}", f"has no effect, because {_NO_ITEM}")
+    elif (fixed := items(_addresses.pool_spec(spec))) and not any(item.allows_standby for item in fixed):
+        yield ConfigWarning(f"spec.{KEY}", f"has no effect, because {NO_ITEM}")
 
 
 def consequence(network: Translation) -> str:
@@ -41,20 +40,8 @@ def consequence(network: Translation) -> str:
     return f"fixed addresses of network {network.name} no longer fail over, also those of running pods"
 
 
-def sections(pool: JsonObject) -> Iterator[Section]:
-    """Yield the section ``failover`` if the pool in force has that."""
-    if not (seconds := PoolAnnotations(pool).record.failover_seconds):
-        return
-    rows: list[JsonObject] = [
-        {"addresses": str(item.slots[0]), "for": item.user(item.slots[0])}
-        for item in _items(object_at(pool, "spec"))
-        if item.allows_standby
-    ]
-    summary = f"to a ready standby, after {seconds} s unready or with a dead link" if rows else f"none: {_NO_ITEM}"
-    yield Section(key="failover", summary=summary, rows=rows)
-
-
-def _items(pool_spec: JsonObject) -> Sequence[FixedItem]:
+def items(pool_spec: JsonObject) -> Sequence[FixedItem]:
+    """Return a pool's items of ``fixed``, or none if it is invalid."""
     try:
         return read_spec(pool_spec).fixed
     except InvalidConfig:

@@ -1,0 +1,123 @@
+"""Adds notes on fixed addresses to ``dragoman config check``: items without a workload, and replicas beyond a list.
+
+Both may be intended, and the input may lack a workload, so neither is a warning.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Final, NamedTuple
+
+from dragoman_addresses._pod_links import Sources
+from dragoman_addresses.spec import Pool
+from dragoman_hookspecs import JsonObject
+from dragoman_kit.commands.workloads import BUILT_IN, PodTemplate, pod_templates
+from dragoman_kit.json_access import object_at, text_at
+from dragoman_kit.pools.fixed import FixedItem, first_match
+from dragoman_kit.pools.replicas import replica_of
+from dragoman_kit.wording import some
+
+_JOB_LABELS: Final = ("job-name", "batch.kubernetes.io/job-name", "batch.kubernetes.io/job-completion-index")
+_ADDED_LABELS: Final = {
+    "Deployment": ("pod-template-hash",),
+    "StatefulSet": ("statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index", "controller-revision-hash"),
+    "DaemonSet": ("controller-revision-hash", "pod-template-generation"),
+    "Job": _JOB_LABELS,
+    "CronJob": _JOB_LABELS,
+}
+"""The labels that Kubernetes adds to the pods of each kind."""
+
+
+class _Pods(NamedTuple):
+    """A pod, or the pods of one template."""
+
+    workload: JsonObject
+    template: PodTemplate
+    kind: str
+    name: str
+    set_name: str | None
+    """The StatefulSet or operator's set to which they belong."""
+
+    @property
+    def labels(self) -> JsonObject:
+        return object_at(self.template.body, "metadata", "labels")
+
+    def may_match(self, item: FixedItem) -> bool:
+        """Return whether the item can match them, once their controller has named them and added its labels."""
+        spec, wanted = item.spec, item.spec.pod_labels or {}
+        if self.kind not in ("Pod", *BUILT_IN):
+            return first_match([item], spec.namespace, {**wanted, **self.labels}, spec.stateful_set) is item
+        added = {key: wanted[key] for key in _ADDED_LABELS.get(self.kind, ()) if key in wanted}
+        return first_match([item], spec.namespace, added | self.labels, self.set_name) is item
+
+
+def notes(workloads: Sequence[JsonObject], sources: Sources, pools: Mapping[str, Pool]) -> Iterator[str]:
+    """Yield the notes on these pools, which all have items."""
+    if not pools:
+        return
+    namespaces = {"", *(item.spec.namespace for pool in pools.values() for item in pool.fixed)}
+    by_namespace: defaultdict[str, list[_Pods]] = defaultdict(list)
+    for workload in workloads:
+        if (namespace := text_at(workload, "metadata", "namespace")) in namespaces:
+            by_namespace[namespace] += _pods_of(workload)
+
+    for pool in pools.values():
+        for item in pool.fixed:
+            # A chart often leaves the namespace to the installation, so such a workload may be meant by any item.
+            candidates = [*by_namespace[item.spec.namespace], *by_namespace[""]]
+            seen = candidates if item.spec.namespace == "default" else by_namespace[item.spec.namespace]
+            if matching := [pods for pods in candidates if pods.may_match(item)]:
+                yield from _beyond_list(pool, item, matching, sources)
+            elif seen:
+                yield _unmatched(pool, item, seen)
+
+
+def _pods_of(workload: JsonObject) -> Iterator[_Pods]:
+    kind, name = str(workload.get("kind")), text_at(workload, "metadata", "name")
+    replica = replica_of(workload) if kind == "Pod" else None
+    set_name = name if kind == "StatefulSet" else replica.set_name if replica else None
+    for template in pod_templates(workload):
+        pods = _Pods(workload, template, kind, name, set_name)
+        # These kinds require labels, so a manifest without any is a patch.
+        if pods.labels or kind not in ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet"):
+            yield pods
+
+
+def _unmatched(pool: Pool, item: FixedItem, seen: Sequence[_Pods]) -> str:
+    addresses = some([str(slot) for slot in item.slots])
+    owners = [pods for pods in seen if not object_at(pods.workload, "metadata").get("ownerReferences")]
+    names = some(sorted({f"{pods.kind} {pods.name}" for pods in owners or seen}))
+    return (
+        f"{pool.origin or pool.title} fixes {addresses} for {item.users}, which matches none of that namespace's "
+        f"workloads here ({names}); if one of them is meant, correct the item or the pods' labels"
+    )
+
+
+def _beyond_list(pool: Pool, item: FixedItem, matching: Sequence[_Pods], sources: Sources) -> Iterator[str]:
+    """Yield a note if replicas on the pool have ordinals for which the item lists no address."""
+    namespace, name = item.spec.namespace, item.spec.stateful_set
+    sets = [pods for pods in matching if pods.kind == "StatefulSet"]
+    count = max(
+        (
+            _replicas(pods)
+            for pods in sets or matching
+            if name
+            and first_match(pool.fixed, namespace, pods.labels, pods.set_name) is item
+            and pool.name in sources.links(pods.template.body, text_at(pods.workload, "metadata", "namespace"))
+        ),
+        default=0,
+    )
+    if count > (listed := len(item.slots)):
+        last = f"{name}-{count - 1}"
+        beyond = f"pod {last} gets" if count == listed + 1 else f"pods {name}-{listed} to {last} get"
+        yield (
+            f"{pool.origin or pool.title} fixes addresses for {listed} of the {count} replicas of {namespace}/{name}, "
+            f"so {beyond} an ordinary one; unless that is intended, list an address for each replica"
+        )
+
+
+def _replicas(pods: _Pods) -> int:
+    """Return how many replicas a set has at least, or 0 if its ordinals start later, which has a warning."""
+    if pods.kind == "StatefulSet":
+        return 0 if object_at(pods.workload, "spec", "ordinals").get("start") else pods.template.count
+    replica = replica_of(pods.workload)
+    return replica.ordinal + 1 if replica else 0

@@ -1,0 +1,127 @@
+"""Adds notes on fixed addresses to ``dragoman status``: pods that lack theirs, and items that seem to miss their pod.
+
+Without a pool that has items, it reads no pods and decodes no claims.
+"""
+
+import itertools
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Final, NamedTuple
+
+from dragoman_addresses._missing_pools import pools_in_use
+from dragoman_addresses.controller._missed_addresses import is_of_job, missed_address
+from dragoman_addresses.controller.claims import Usage, named_pools, unreported_nodes, usages
+from dragoman_addresses.pool._fixed import item_of
+from dragoman_addresses.pool._pods import has_ended
+from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, FIXED, Reservation
+from dragoman_addresses.spec import Pool, StoredPool
+from dragoman_hookspecs import Cause, ExplainStatus, JsonObject, ObjectReader
+from dragoman_kit.commands.kinds import PODS, RESOURCE_CLAIMS
+from dragoman_kit.commands.reader import once_per_reader
+from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.pools.fixed import EXEMPT_LABEL, FixedItem
+from dragoman_kit.wording import some
+
+_MAX_NOTES: Final = 20
+"""Of each of the two kinds."""
+
+
+class _Member(NamedTuple):
+    """A pod with addresses from a pool that has an item for its namespace."""
+
+    pod: JsonObject
+    usages: Sequence[Usage]
+
+
+def notes(request: ExplainStatus) -> Iterator[Cause]:
+    """Yield the notes. Beside an agent, which may not list claims, it yields none."""
+    bodies = () if request.is_local else pools_in_use(request.objects) or ()
+    stored = (StoredPool.of(body).pool for body in bodies if object_at(body, "spec").get("fixed"))
+    pools = {pool.name: pool for pool in stored if isinstance(pool, Pool) and not pool.retired}
+    if not pools:
+        return
+
+    members = _members(request, pools)
+    missed = (note for name, own in members.items() for note in _missed(request.objects, pools[name], own))
+    yield from _first(missed, "more pods that lack their fixed address")
+    unused = (note for name, own in members.items() for note in _unused(request, pools[name], own))
+    yield from _first(unused, "more items of fixed whose addresses no pod has")
+
+
+def _first(all_notes: Iterator[Cause], rest: str) -> Iterator[Cause]:
+    yield from itertools.islice(all_notes, _MAX_NOTES)
+    if count := sum(1 for _ in all_notes):
+        yield Cause(text=f"{rest}: {count}", advice="dragoman explain network NAME lists the items")
+
+
+def _members(request: ExplainStatus, pools: Mapping[str, Pool]) -> dict[str, list[_Member]]:
+    """Return the pods that the request asks about and that have their links, by pool."""
+    places = {(pool.name, item.spec.namespace) for pool in pools.values() for item in pool.fixed}
+    namespaces = {namespace for _, namespace in places}
+    by_pod: defaultdict[str, list[Usage]] = defaultdict(list)
+    unreported: set[str] = set()
+    for claim in request.objects.list(RESOURCE_CLAIMS) or ():
+        if claim["metadata"]["namespace"] not in namespaces or pools.keys().isdisjoint(named_pools(claim)):
+            continue
+        if unreported_nodes(claim):
+            unreported.update(text_at(user, "uid") for user in objects_at(claim, "status", "reservedFor"))
+        for usage in usages(claim):
+            if (usage.pool, usage.namespace) in places and request.node in ("", usage.node):
+                by_pod[usage.pod_uid].append(usage)
+
+    members: defaultdict[str, list[_Member]] = defaultdict(list)
+    for namespace in sorted({own[0].namespace for own in by_pod.values()}):
+        for pod in request.objects.list(PODS, namespace) or ():
+            uid = text_at(pod, "metadata", "uid")
+            if uid in unreported or has_ended(pod) or "deletionTimestamp" in pod["metadata"]:
+                continue
+            for name in sorted({usage.pool for usage in by_pod.get(uid, ()) if usage.live}):
+                metadata = {key: value for key, value in pod["metadata"].items() if key != "managedFields"}
+                kept = {"metadata": metadata, "status": {"startTime": text_at(pod, "status", "startTime")}}
+                members[name].append(_Member(kept, by_pod[uid]))
+    return members
+
+
+def _missed(objects: ObjectReader, pool: Pool, members: Sequence[_Member]) -> Iterator[Cause]:
+    for pod, own in members:
+        # The first call spares most clusters the list of reservations.
+        if missed_address(pool, pod, own, ()) and (missed := missed_address(pool, pod, own, _reservations(objects))):
+            yield Cause(text=missed.text(f"pod {own[0].namespace}/{own[0].pod}"), advice=missed.advice)
+
+
+@once_per_reader
+def _reservations(objects: ObjectReader) -> list[Reservation] | None:
+    if (bodies := objects.list(ADDRESS_RESERVATIONS)) is None:
+        return None
+    return [each for each in map(Reservation, bodies) if each.owner.kind == FIXED]
+
+
+def _unused(request: ExplainStatus, pool: Pool, members: Sequence[_Member]) -> Iterator[Cause]:
+    """Yield the items that no pod uses, while a pod of their namespace matches none, as after a label was renamed."""
+    unmatched: defaultdict[str, list[str]] = defaultdict(list)
+    for pod, own in members:
+        if not (item_of(pool, pod) or is_of_job(pod) or EXEMPT_LABEL in object_at(pod, "metadata", "labels")):
+            unmatched[own[0].namespace].append(own[0].pod)
+
+    held = {usage.address for member in members for usage in member.usages}
+    for item in pool.fixed:
+        pods = unmatched.get(item.spec.namespace)
+        # Only then is it worth looking for holders elsewhere.
+        if pods and not _is_held(item, held) and not _is_held(item, _held_anywhere(request.objects)):
+            addresses = some([str(slot) for slot in item.slots])
+            names = some([f"{item.spec.namespace}/{name}" for name in sorted(pods)])
+            yield Cause(
+                text=f"no pod has {addresses}, which {pool.origin or pool.title} fixes for {item.users}, "
+                f"and no item matches pod {names}",
+                advice="if such a pod is meant, correct the item or the pod's labels, and recreate the pod",
+            )
+
+
+def _is_held(item: FixedItem, held: set[int]) -> bool:
+    return any(address in held for slot in item.slots for address in slot.addresses)
+
+
+@once_per_reader
+def _held_anywhere(objects: ObjectReader) -> set[int]:
+    claims = objects.list(RESOURCE_CLAIMS) or ()
+    return {usage.address for claim in claims if named_pools(claim) for usage in usages(claim) if usage.pool}
