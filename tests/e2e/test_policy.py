@@ -50,6 +50,44 @@ async def test_a_link_passes_nothing_before_its_rules_also_when_it_is_restored(s
     packets.run(site.outside, "ip", "neighbour", "flush", "dev", "lan", "nud", "permanent")
 
 
+@pytest.mark.variation
+async def test_the_first_policy_reaches_links_that_came_or_returned_while_there_was_none(site):
+    site.put(DENY_ALL)
+    await site.start(db := pod("db", DB))
+    site.remove(DENY_ALL)
+    await eventually(lambda: not packets.run(site.netns(db), "nft", "list", "ruleset"), "the table is removed")
+    packets.run(site.netns(db), "ip", "link", "delete", "lan")
+    await site.start(pod("web", WEB))
+    both = flows(OUTSIDE, DB, 80) + flows(OUTSIDE, WEB, 80)
+    await eventually(lambda: (link := site.harness.pod_links("db").get("lan")) and link.up, "the link is restored")
+    await site.expect(allowed=both)
+
+    site.put(DENY_ALL)
+    await site.expect(forbidden=both)
+
+
+@pytest.mark.variation
+async def test_the_first_policy_holds_from_the_start_of_a_pod_that_was_waiting_for_its_lease(site):
+    db = Pod("default", "db", {"app": "db"}, [], {LAN: []})
+    site.create(db, parameters={"dhcp": True, "addresses": [f"{addresses(DB)[1]}/64"]})
+
+    def has_link():
+        with contextlib.suppress(LookupError):
+            return "lan" in site.harness.pod_links("db")
+        return False
+
+    await eventually(has_link, "the link is in the pod")
+    site.put(DENY_ALL)
+    await site.start(web := pod("web", WEB))
+    await eventually(lambda: packets.run(site.netns(web), "nft", "list", "ruleset"), "the agent has the policy")
+    with contextlib.ExitStack() as stack:
+        with packets.inside(site.outside):
+            stack.enter_context(serving("lan", Offer(address=f"{addresses(DB)[0]}/24")))
+        await site.running(db)
+        db.addresses[LAN] = addresses(DB)
+        await site.expect(forbidden=flows(OUTSIDE, DB, 80), now=True)
+
+
 async def test_a_pod_whose_rules_cannot_be_loaded_gets_no_link_and_no_container(site):
     site.put(DENY_ALL)
     site.wrap_nft("echo 'Error: No buffer space available' >&2; exit 1;")

@@ -104,6 +104,10 @@ class Context:
     device_metrics: Callable[[Callable[[Sequence[HeldDevice]], str]], None] = lambda _: None
     """An alternative to ``metrics``, whose function gets a ``HeldDevice`` for each prepared device of any manager. A
     plugin has one such function, so each of the two replaces what the other has registered."""
+    report_idle: Callable[[bool], None] = lambda _: None
+    """For a link plugin with ``all_links``: reports whether it has nothing to do. While it is idle, its checks and
+    steps are skipped for new links that do not name it. Afterwards those links get their remaining hooks with an empty
+    plan, and ``verify_links`` is called at once. It never blocks, and any thread may call it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -23,6 +23,11 @@ class FakeLinkPlugin:
         self.name, self.world = name, world
         self.errors, self.applied, self.seen, self.sweeps = {}, {}, {}, []
         self.describe = lambda _: DeviceDescription()
+        self.context = None
+
+    def create(self, context, _settings):
+        self.context = context
+        return self
 
     def _note(self, hook, request):
         inside = request.link.record.prepared.target.identity in self.world.node.links.inside
@@ -84,8 +89,7 @@ class World:
         self.stop()
         descriptors = []
         for name, options in plugins.items():
-            plugin = self.plugins.setdefault(name, FakeLinkPlugin(name, self))
-            create = lambda *_, plugin=plugin: plugin  # noqa: E731 - binds the loop's variable
+            create = self.plugins.setdefault(name, FakeLinkPlugin(name, self)).create
             descriptors.append(
                 (name, LinkPlugin(type=name, settings_key=name, create=create, parameters=Parameters, **options))
             )

@@ -21,6 +21,7 @@ from dragoman.model.packages import package_note
 from dragoman.plugins.catalog import LONG_TIMEOUT, Catalog, Entry, Timeout, is_named
 from dragoman.plugins.entrypoints import NeededBy, PluginState, PluginStatus
 from dragoman.plugins.hookcheck import hook_errors, implemented
+from dragoman.plugins.idleness import Idleness
 from dragoman.plugins.importing import Crashed, Rejected, StillLoading, run_with_timeout
 from dragoman.plugins.redacting import redacted_errors
 from dragoman.plugins.sections import Sections, section_path
@@ -87,6 +88,8 @@ class LoadedPlugin:
     """The plugin's access to the Kubernetes API, which works only while the plugin is started."""
     metrics: MetricsSource = field(default_factory=MetricsSource, compare=False)
     """Where the plugin registers the functions that return its metrics."""
+    idleness: Idleness = field(default_factory=Idleness, compare=False)
+    """Whether a link plugin has reported that it has nothing to do."""
 
     def has(self, hook: str) -> bool:
         """Return whether the plugin implements a hook."""
@@ -381,7 +384,7 @@ def _create(
     create = partial(_instantiate, descriptor, base, settings)
     path = section_path(descriptor)
     same_call = (id(descriptor), repr(sections.kept.get(path, sections.configured(path))), base.driver_name)
-    plugin, reported, cluster, metrics = run_with_timeout("create", create, timeout, key=same_call)
+    plugin, reported, cluster, metrics, idleness = run_with_timeout("create", create, timeout, key=same_call)
     errors = run_with_timeout("reading its hooks", lambda: hook_errors(plugin, status.kind), timeout)
     if errors:
         raise Crashed("; ".join(errors))
@@ -396,19 +399,20 @@ def _create(
         reported=reported,
         cluster=cluster,
         metrics=metrics,
+        idleness=idleness,
     )
 
 
 def _instantiate(
     descriptor: Descriptor, base: Context, settings: object
-) -> tuple[object, ProblemReport, PluginCluster, MetricsSource]:
+) -> tuple[object, ProblemReport, PluginCluster, MetricsSource, Idleness]:
     """Call the plugin's constructor, and return its object with the services in its context."""
-    reported, cluster, metrics = ProblemReport(), PluginCluster(), MetricsSource(settings)
-    context = replace(base, report_problems=reported.set)
+    reported, cluster, metrics, idleness = ProblemReport(), PluginCluster(), MetricsSource(settings), Idleness()
+    context = replace(base, report_problems=reported.set, report_idle=idleness.report)
     if not isinstance(descriptor, Controller | Commands):  # These get the cluster through their hooks' requests.
         context = replace(context, cluster=cluster, metrics=metrics.set, device_metrics=metrics.set_for_devices)
     with redacted_errors(settings):
-        return descriptor.create(context, settings), reported, cluster, metrics
+        return descriptor.create(context, settings), reported, cluster, metrics, idleness
 
 
 def _serving(status: PluginStatus, descriptor: Descriptor, sections: Sections, *, enabled: bool) -> PluginStatus:

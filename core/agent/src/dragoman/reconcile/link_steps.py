@@ -8,6 +8,8 @@ An *attachment* is a device's stay in one pod sandbox. A *difference* is a plugi
 a link, and a link's *drift* is its differences by plugin. A *row* is the ledger's entry for one device of a claim, and
 its ``target`` is what gets attached. A plugin's *plan* is what its hook ``plan_link`` returned for a link. The plan is
 stored in the attachment, and is ``pending`` while the plugin has yet to run for a link that was attached without it.
+
+An idle plugin gets an empty plan and no calls for a new link that does not name it (see ``plugins.idleness``).
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -58,6 +60,8 @@ async def check_config(context: EngineContext, planned: PlannedDevice) -> None:
     # failure is no error here. The attach reports it.
     plugins = hooks.required(named) if named else hooks.wanted(named)
     for plugin in plugins:
+        if plugin.type not in named and hooks.idleness(plugin).is_idle:
+            continue
         parameters = decode_own(named[plugin.type], plugin.parameters) if plugin.type in named else None
         request = CheckLink(allocation=allocation, manager=planned.known.kind.type, parameters=parameters)
         if error := await hooks.check(plugin, request):
@@ -111,6 +115,10 @@ async def _with_plan(
     """Return the attachment with one more plugin's plan. ``late`` means that the link is already in its pod."""
     if running := context.sandboxes.running.get(attachment.key.sandbox_id):
         attachment = replace(attachment, pod_labels=running.sandbox.labels)
+    is_named = plugin.type in link_plugins.named(row.parameters)
+    if not is_named and context.hooks.link_plugins.try_skip(plugin, attachment.key):
+        return replace(attachment, link_plans=(*attachment.link_plans, LinkPlan(type=plugin.type, plan={})))
+
     is_new = not (late or returning.has_had(context, row, attachment.key.sandbox_id))
     request = AttachLink(link=view(context, plugin, row, attachment), is_new=is_new, routed=routed)
     entry = LinkPlan(
@@ -122,7 +130,9 @@ async def _with_plan(
 async def run(context: EngineContext, hook: str, row: AllocationRow, attachment: AttachmentRow) -> None:
     """Run ``before_attach`` or ``after_attach`` of each plugin in order."""
     loaded = context.hooks.link_plugins.loaded() if attachment.link_plans else {}
-    for plugin in (loaded[entry.type] for entry in attachment.link_plans):
+    plugins = [loaded[entry.type] for entry in attachment.link_plans]
+    # An idle plugin comes last, so that it still gets its step if its work begins during those of the others.
+    for plugin in sorted(plugins, key=lambda plugin: _is_skipped(context, plugin, attachment)):
         is_new = not returning.has_had(context, row, attachment.key.sandbox_id)
         await _run_step(context, plugin, hook, row, attachment, is_new=is_new)
 
@@ -136,11 +146,17 @@ async def _run_step(
     *,
     is_new: bool,
 ) -> None:
+    if _is_skipped(context, plugin, attachment):
+        return
     events: list[PodEvent] = []
     request = AttachLink(link=view(context, plugin, row, attachment), is_new=is_new, emit_event=events.append)
     await context.hooks.link_plugins.step(plugin, hook, request)
     for event in events:
         context.events.enqueue(Event.of_plugin(attachment.sandbox, event))
+
+
+def _is_skipped(context: EngineContext, plugin: LinkPlugin, attachment: AttachmentRow) -> bool:
+    return context.hooks.link_plugins.idleness(plugin).skips(attachment.key)
 
 
 async def describe(context: EngineContext, rows: Sequence[AllocationRow]) -> dict[AllocationKey, DeviceDescription]:
@@ -191,6 +207,8 @@ async def undo(
             bound = logger.bind(claim=row.claim.label, device=row.key.device)
             bound.warning("link plugin {} is not loaded, so its {} for {} is skipped", entry.type, hook, row.interface)
             continue
+        if _is_skipped(context, plugin, attachment):
+            continue
 
         link = replace(view(context, plugin, row, attachment), netns=netns or attachment.netns)
         try:
@@ -225,11 +243,13 @@ async def differences(context: EngineContext, plugin: LinkPlugin, links: Sequenc
     hooks = context.hooks.link_plugins
     link_differences = []
     # The plugin verifies only the links for which it has run, and returns one result for each of those, in order.
-    results = iter(await hooks.verify(plugin, [link.view for link in links if link.view]))
+    idleness = hooks.idleness(plugin)
+    views = {link.attachment.key: link.view for link in links if link.view and not idleness.skips(link.attachment.key)}
+    results = dict(zip(views, await hooks.verify(plugin, list(views.values())), strict=True))
     is_enabled = plugin in hooks.wanted([plugin.type])
     for _, attachment, applied_view in links:
         if applied_view:
-            link_differences.append(next(results))
+            link_differences.append(results.get(attachment.key, ""))
         else:
             # Running a plugin for the first time needs the pod's labels. Only the runtime knows them, and after a
             # restart of the agent it may not have listed its sandboxes yet. A pending plan has stored them.
@@ -295,6 +315,7 @@ async def sweep(context: EngineContext, plugin: LinkPlugin) -> None:
     Nothing happens while a lost ledger is being rebuilt, because the plugin would then take links in use for gone.
     """
     ledger = context.ledger
+    context.hooks.link_plugins.idleness(plugin).retain(attachment.key for attachment in ledger.attachments())
 
     def links() -> list[Attachment]:
         views = []

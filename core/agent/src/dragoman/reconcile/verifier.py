@@ -65,12 +65,14 @@ class Verifier:
         """When each manager's hook last failed."""
         self.link_errors: dict[str, str] = {}
         """Why a link plugin's last verification or sweep failed, by its type."""
+        self._link_rounds: dict[str, asyncio.Task[None]] = {}
+        """The latest round of each link plugin, by its type."""
         self.wakeup = Wakeup()
+        context.hooks.link_plugins.on_work = self._catch_up
 
     async def run(self) -> None:
         """Verify periodically and after each ``wakeup``, until cancelled."""
         rounds: dict[str, asyncio.Task[None]] = {}
-        link_rounds: dict[str, asyncio.Task[None]] = {}
         updates: dict[object, asyncio.Task[None]] = {}
         async with asyncio.TaskGroup() as group:
             while True:
@@ -82,11 +84,16 @@ class Verifier:
                     if manager not in rounds or rounds[manager].done():
                         rounds[manager] = group.create_task(self._round(manager))
                 for type_, plugin in self._context.hooks.link_plugins.loaded().items():
-                    if type_ not in link_rounds or link_rounds[type_].done():
-                        link_rounds[type_] = group.create_task(self._link_round(plugin))
+                    if type_ not in self._link_rounds or self._link_rounds[type_].done():
+                        self._link_rounds[type_] = group.create_task(self._link_round(plugin))
                 for part in (self._standby, self.tag_filters):
                     if part not in updates or updates[part].done():
                         updates[part] = group.create_task(part.update())
+
+    def _catch_up(self, type_: str) -> None:
+        """Show a plugin that was idle its links at once. A round that is under way may have left some out."""
+        self._link_rounds.pop(type_, None)
+        self.wakeup.set()
 
     def _managers_in_use(self) -> list[str]:
         """Return the loaded managers that have prepared devices. A round for any other would read all rows in vain."""

@@ -43,7 +43,8 @@ _COMPILE_SECONDS: Final = 1.0
 class Enforcer:
     """The registry of the node's links, with the watches and workers that update their rules. Thread-safe.
 
-    No pod is watched before a device's namespace has a policy.
+    No pod is watched before a device's namespace has a policy. While the whole cluster has none, the plugin is idle,
+    and the agent skips its hooks for new links. The first policy brings those links in through ``verify``.
     """
 
     def __init__(self, context: Context, settings: PolicySettings, kernel: KernelSupport) -> None:
@@ -57,6 +58,7 @@ class Enforcer:
         """The pod of each link that has left since the last sweep, by link id. A lost link returns under its id."""
         self._started: set[object] = set()
         """A key for each one-time step that has been taken, such as the probe of the kernel. See ``_is_first``."""
+        self._is_idle = False
 
         self.policies = Policies(context, self._policies_changed)
         self._peers = Peers(context, lambda query: self._enqueue(lambda link: query in link.queries))
@@ -87,6 +89,7 @@ class Enforcer:
     def stop(self) -> None:
         """Return once no table is being changed, because another agent may take over. The rules stay."""
         self._stopped.set()
+        self._report_idle()
         for component in (self.policies, self._peers, self.pods.informer, self._updates, self._compiler, self._chores):
             component.stop()
 
@@ -103,21 +106,19 @@ class Enforcer:
 
     def enforce(self, attachment: Attachment) -> None:
         """Put a link's rules in force, or repair them. Raises ``DeviceError``."""
-        link = self._register(attachment, entering=True)
-        assert link is not None
-        with link.filter.lock:
-            try:
-                self._reconcile(link, LinkState.IN_USE if attachment.record.attached else LinkState.ENTERING)
-            except FileNotFoundError as error:
-                raise DeviceError("the pod's network namespace has ended") from error
-            link.filter.damage = ""
+        self._enforce(attachment, LinkState.IN_USE if attachment.record.attached else LinkState.ENTERING)
 
     def attached(self, attachment: Attachment) -> None:
         """Add a link's new addresses to its rules, and to those of the pod's other links. Raises ``DeviceError``."""
-        link = self._register(attachment, entering=True)
-        if link and link.filter.has_rules:
+        if attachment.id not in self._links:  # The plugin was idle when the link began to enter.
+            self._enforce(attachment, LinkState.ENTERING)
+        elif (link := self._register(attachment, entering=True)) and link.filter.has_rules:
             self.enforce(attachment)
-        self._enqueue(lambda other: other is not link and other.filter.has_rules and _share_a_pod(other, attachment))
+        self._enqueue(
+            lambda other: (
+                other.attachment.id != attachment.id and other.filter.has_rules and _share_a_pod(other, attachment)
+            )
+        )
 
     def verify(self, attachment: Attachment) -> str:
         """Return what is wrong with a link's rules, or "". A link of the previous agent is followed from now on."""
@@ -163,6 +164,16 @@ class Enforcer:
         for link in self._all():
             with contextlib.suppress(FileNotFoundError, DeviceError):
                 yield link.attachment, link.filter.dropped(link.attachment.netns)
+
+    def _enforce(self, attachment: Attachment, where: LinkState) -> None:
+        link = self._register(attachment, entering=True)
+        assert link is not None
+        with link.filter.lock:
+            try:
+                self._reconcile(link, where)
+            except FileNotFoundError as error:
+                raise DeviceError("the pod's network namespace has ended") from error
+            link.filter.damage = ""
 
     def _register(self, attachment: Attachment, *, entering: bool = False) -> Link | None:
         """Return an attachment's ``Link``, which is created if need be. Returns None if the link has left its pod.
@@ -264,8 +275,17 @@ class Enforcer:
 
     def _policies_changed(self, namespace: str | None) -> None:
         """Update the links of a namespace, or all links for None, and store the list of policies."""
+        self._report_idle()
         self._enqueue(lambda link: namespace in (None, link.attachment.pod.namespace))
         self._chores.add(self.policies.save, after=_BATCH_SECONDS)
+
+    def _report_idle(self) -> None:
+        with self._lock:
+            is_idle = self.policies.is_known_empty and not self._stopped.is_set()
+            if self._is_idle and not is_idle:
+                self._detached.clear()  # Those links may have returned without a hook.
+            self._is_idle = is_idle
+            self._context.report_idle(is_idle)
 
     def _pod_changed(self, _key: str, _old: PodInfo | None, new: PodInfo | None) -> None:
         self._enqueue(lambda link: new is not None and new.uid == link.attachment.pod.uid)
@@ -286,6 +306,7 @@ class Enforcer:
         # yet, and the key makes this happen once more when it is.
         if self.policies.is_current and self._is_first(("list", self.policies.is_live)):
             self._policies_changed(None)
+        self._report_idle()
 
         if self.policies.has_any and self._is_first(self._node.kernel):
             self._chores.add(self._probe_kernel)

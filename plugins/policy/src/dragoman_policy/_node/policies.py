@@ -92,6 +92,11 @@ class Policies:
         return bool(self._entries())
 
     @property
+    def is_known_empty(self) -> bool:
+        """Whether the API server has shown that the cluster has no policy. If that ends, ``changed`` is called."""
+        return self.is_live and not (self._is_denied or self.has_any)
+
+    @property
     def is_current(self) -> bool:
         """Whether the API server has answered since the start."""
         return self._informer.synced or self._informer.refusal is not None

@@ -9,14 +9,17 @@ In this module, ``plugin`` is a link plugin's descriptor, and ``calls`` is the `
 """
 
 import asyncio
-from collections.abc import Awaitable, Callable, Collection, Sequence
+from collections.abc import Awaitable, Callable, Collection, Hashable, Sequence
+from functools import partial
 
 from loguru import logger
 
 from dragoman.aio.locks import SharedLocks
+from dragoman.aio.threads import call_on_loop
 from dragoman.model.packages import package_note
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman.plugins.hooks.calls import About, PluginCalls, PluginMissing, PluginTimeout, about
+from dragoman.plugins.idleness import Idleness
 from dragoman.text import bounded
 from dragoman_hookspecs import (
     AdmitDevice,
@@ -67,6 +70,8 @@ class LinkHooks:
         self._swept: dict[str, object] = {}
         """By plugin type: the plugin object that has swept since ``request_sweeps``, represented by its ``relay``
         attribute. A plugin that is recreated for new settings has another relay, and so sweeps again."""
+        self.on_work: Callable[[str], None] = lambda _: None
+        """Called with the type of a plugin that is no longer idle, and has skipped links to catch up on."""
 
     def installed(self) -> list[LinkPlugin]:
         """Return the descriptors, also of plugins that could not be created."""
@@ -104,6 +109,15 @@ class LinkHooks:
             advice = "install its distribution, or see in dragoman plugins why it is not loaded"
             raise PluginMissing(f"link plugin {name} is not installed on this node{package}; {advice}")
         return wanted
+
+    def idleness(self, plugin: LinkPlugin) -> Idleness:
+        """Return whether a plugin is idle, and for which links its hooks are skipped."""
+        return self._calls(plugin).plugin.idleness
+
+    def try_skip(self, plugin: LinkPlugin, link: Hashable) -> bool:
+        """Skip a plugin's hooks for a new link if the plugin is idle, and return whether it is."""
+        on_work = partial(call_on_loop, asyncio.get_running_loop(), partial(self.on_work, plugin.type))
+        return self.idleness(plugin).try_skip(link, on_work)
 
     def for_closed_vlans(self) -> LinkPlugin | None:
         """Return the plugin that drops their tags, or None if it was never enabled. Raises ``PluginMissing``."""
@@ -149,7 +163,8 @@ class LinkHooks:
         """
         for plugin in self.wanted(named):
             calls = self._calls(plugin)
-            if not calls.plugin.has("admit_device"):
+            is_skipped = calls.plugin.idleness.is_idle and plugin.type not in named
+            if is_skipped or not calls.plugin.has("admit_device"):
                 continue
             await self._settled(calls)
             try:
