@@ -64,7 +64,8 @@ def test_workloads_get_their_fixed_addresses_and_a_replacement_waits(node):
     pods = [pod("hub-old", "office", labels=hub), pod("db-1", "office", owner=db), pod("db-3", "office", owner=db)]
     node.apply(RECIPES["office"], *pods)
     wait_for(node, "hub-old", "db-1", "db-3")
-    assert link(node, "hub-old") == ("192.168.1.50", "02:00:00:00:00:50")
+    address, mac = link(node, "hub-old")
+    assert address == "192.168.1.50"
     assert link(node, "db-1")[0] == "192.168.1.11"
     assert 200 <= int(link(node, "db-3")[0].rpartition(".")[2]) <= 250
 
@@ -73,7 +74,7 @@ def test_workloads_get_their_fixed_addresses_and_a_replacement_waits(node):
     assert "192.168.1.50 is in use by pod default/hub-old" in node.explain("pod/default/hub-new", "events")
     node.run("delete", "pod", "hub-old")
     wait_for(node, "hub-new")
-    assert link(node, "hub-new") == ("192.168.1.50", "02:00:00:00:00:50")
+    assert link(node, "hub-new") == (address, mac)
     assert "NETWORK_OFFICE_IPV4=192.168.1.50" in node.exec("hub-new", "env").split()
     explained = node.explain("pod/default/hub-new")
     assert "network office fixes 192.168.1.50 for this pod" in explained

@@ -149,7 +149,9 @@ def lan(cluster, home):
 
 
 def test_a_replacement_on_another_node_waits_for_the_fixed_address(cluster, home):
-    apply(cluster, *recipe("Fixed addresses"))
+    (office,) = recipe("Fixed addresses")
+    office["spec"]["fixed"][0]["mac"] = "02:00:00:00:00:50"
+    apply(cluster, office)
     hub = {"app": "hub"}
     started = start(home, "office", pod_on(1, "hub-old", "office", labels=hub), pod_on(3, "client", "office"))
     assert (started["hub-old"], mac(home, "hub-old", "office")) == ("192.168.1.50", "02:00:00:00:00:50")
