@@ -78,6 +78,7 @@ EVENT_ADVICE = {
     "RepairDelayed": "exclude that object from the GitOps tool",
     "ResourceLimitRemoved": "or remove the limit",
     "ShortNodeRisk": "keep the pod off that node",
+    "StandbyOutdated": "recreate the pod to give it another address",
     "StartedWithoutDevice": "pod if its programs need the device",
     "SubnetRouted": "remove this route",
 }

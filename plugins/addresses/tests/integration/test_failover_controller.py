@@ -283,6 +283,21 @@ def test_nothing_moves_on_a_failure_that_only_a_stale_cache_shows(service):
 
 
 @pytest.mark.variation
+def test_a_reservation_whose_item_is_gone_lasts_as_long_as_its_standbys(service):
+    service.add("b")
+    service.start_controller()
+    service._edit(f"{POOLS}/lan", lambda pool: pool | {"spec": pool["spec"] | {"fixed": []}})
+    service.set_ready("a", ready=False)
+    service.until_successor("b")
+    until(lambda: service.reservation.with_holders(()).write(service.api), "it is released")
+    time.sleep(1)
+    assert service.reservation.addresses
+
+    for name in "ab":
+        service.api.delete(f"{CLAIMS}/{name}")
+    until(lambda: service.reservation is None, "it is deleted")
+
+
 def test_the_holder_is_polled_without_the_right_to_watch_pods(service):
     service.cluster.refuse(403, {"watch"}, "/pods")
     service.add("b")

@@ -6,9 +6,10 @@ import pytest
 
 from dragoman_addresses.pool import _failover
 from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
+from dragoman_addresses.spec import addresses_of
 from dragoman_hookspecs import AddressRole, ChooseRole, DeviceError
 
-from .fixed import create, end, host, item, schedule
+from .fixed import LAN, RANGE, create, end, host, item, schedule
 from .world import PODS, until
 
 ACTIVE, STANDBY = AddressRole.ACTIVE, AddressRole.STANDBY
@@ -100,3 +101,55 @@ def test_an_ipvlan_parent_has_the_address_only_once(world):
     for agent, node in ((a, "a"), (b, "b")):
         with pytest.raises(DeviceError, match="cannot stand by, because another pod has the address on its link's"):
             assign(agent, f"further-{node}", node, "bbb")
+
+
+def edit(world, **spec):
+    body = world.api.get(LAN)
+    world.api.update(LAN, body | {"spec": body["spec"] | spec})
+
+
+DUAL_STACK = [RANGE, {"cidr": "2001:db8::/64"}]
+
+
+def test_the_update_after_an_item_has_got_a_second_family_finishes_with_both(world):
+    create(world, item(50))
+    old = Pod(world, world.agent("a"), "old", "a", "aaa")
+    edit(world, ranges=DUAL_STACK, fixed=[item(50) | {"addresses": ["203.0.113.50", "2001:db8::50"]}])
+    new = Pod(world, world.agent("b"), "new", "b", "bbb")
+    assert new.lease.assigned.addresses == ("203.0.113.50/24", "2001:db8::50/64")
+
+    end(world, old.agent, old.lease)
+    until(lambda: new.wanted() is ACTIVE, "it takes over")
+    until(lambda: reservation(world).addresses == addresses_of(new.lease.assigned), "both are reserved")
+
+
+def test_the_update_after_a_family_was_removed_finishes_without_it(world):
+    create(world, item(50), ranges=DUAL_STACK)
+    Pod(world, world.agent("a"), "old", "a", "aaa")
+    edit(world, ranges=[RANGE])
+    assert Pod(world, world.agent("b"), "new", "b", "bbb").lease.assigned.addresses == ("203.0.113.50/24",)
+
+
+def test_no_pod_stands_by_without_an_address_of_a_new_range(world):
+    create(world, item(50))
+    Pod(world, world.agent("a"), "old", "a", "aaa")
+    edit(world, ranges=DUAL_STACK)
+    with pytest.raises(DeviceError, match="cannot stand by, because it also needs an address from a range"):
+        Pod(world, world.agent("b"), "new", "b", "bbb")
+
+
+def test_a_standby_whose_address_is_neither_fixed_nor_reserved_stays_muted_and_its_pod_is_told(world):
+    create(world, item(50))
+    old = Pod(world, world.agent("a"), "old", "a", "aaa")
+    new = Pod(world, world.agent("b"), "new", "b", "bbb")
+    edit(world, fixed=[])
+    end(world, old.agent, old.lease)
+    reservation(world).with_addresses(()).write(world.api)
+
+    def told():
+        assert new.wanted() is not ACTIVE
+        events = world.api.list("/api/v1/namespaces/shop/events")
+        return [each for each in events if each["reason"] == "StandbyOutdated"]
+
+    (event,) = until(told, "the pod is told")
+    assert event["involvedObject"]["name"] == "new"

@@ -17,7 +17,14 @@ from collections import defaultdict
 from typing import NamedTuple
 
 from dragoman_addresses.controller._shutdown import NEVER, POD_SECONDS, Shutdowns, read_node
-from dragoman_addresses.controller._watches import BATCH_SECONDS, BlockRecord, NodeRecord, PoolRecord, Watches
+from dragoman_addresses.controller._watches import (
+    BATCH_SECONDS,
+    BlockRecord,
+    ClaimRecord,
+    NodeRecord,
+    PoolRecord,
+    Watches,
+)
 from dragoman_addresses.pool import _daemon_sets, _fixed
 from dragoman_addresses.pool._ipam_claims import ipam_claim_path
 from dragoman_addresses.pool._pods import find_pod, has_pod, is_running
@@ -37,7 +44,7 @@ from dragoman_addresses.settings import ControllerSettings
 from dragoman_addresses.spec import BLOCKS, POOLS, Pool, StoredPool
 from dragoman_hookspecs import Cluster, Context, Problem, api_path
 from dragoman_kit.annotations import PoolAnnotations
-from dragoman_kit.controllers import WorkQueue
+from dragoman_kit.controllers import Index, WorkQueue
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.replicas import replica_of
 from dragoman_kit.wording import some
@@ -82,7 +89,13 @@ class Reservations:
         """By the name of the reservation."""
         self._polled: set[str] = set()
         """The reservations that wait for the next read of their owner."""
+        self._standbys = Index[str, ClaimRecord](
+            lambda _, claim: (link.reservation for link in claim.fixed_links if link.has_role)
+        )
+        """The claims whose links may take a free reservation, also that of a holder that has just released it."""
         self._queue = WorkQueue(self._reconcile, context.logger, workers=2)
+        self._standbys.listeners.append(self._queue.add)
+        watches.subscribe(watches.claims, self._standbys.update)
         self._report_queue: WorkQueue[str] = WorkQueue(self._report_missing_pools, context.logger)
         self.queues = [self._queue, self._report_queue]
         watches.on_any_change(self._report_soon, self._reservations)
@@ -225,7 +238,9 @@ class Reservations:
         """
         owner, namespace = reservation.owner, reservation.namespace
         retention = self._settings.retention_seconds
-        if owner.kind == FIXED:
+        if self._standbys.get(reservation.name):
+            unwanted = False  # Running pods keep their addresses after an edit, and one of these is to take over.
+        elif owner.kind == FIXED:
             record = self._pools.get(reservation.pool)
             pool = record.stored.pool if record else None
             unwanted = pool is None or (isinstance(pool, Pool) and pool.retired)

@@ -46,7 +46,7 @@ from dragoman_hookspecs import (
     JsonObject,
     api_path,
 )
-from dragoman_kit.controllers import Informer, WorkQueue
+from dragoman_kit.controllers import Informer, WorkQueue, warn
 from dragoman_kit.json_access import objects_at
 from dragoman_kit.nodes import NodeState
 
@@ -80,8 +80,6 @@ class _Link:
     is_silent: bool = False
     """Whether the link is muted, and core has no answer on which it could unmute it."""
     free_since: float | None = None
-    is_outdated: bool = False
-    """Whether it has been logged that the pool no longer has its address."""
 
     @property
     def reservation(self) -> str:
@@ -94,7 +92,7 @@ class Roles:
     def __init__(self, context: Context, cluster: Cluster, changed: Callable[[str], None]) -> None:
         """``changed`` wakes core for a lease."""
         self._cluster = cluster
-        self._logger = context.logger
+        self._driver = context.driver_name
         self._node = context.node_name
         self._label = holder_label(context.driver_name, context.node_name)
         self._changed = changed
@@ -245,14 +243,18 @@ class Roles:
         if (left := link.free_since + _delay(pod, successor) - now) > 0:
             self._queue.add(link.lease, after=left)
         # A reservation that has lost the link's addresses has not kept them from other pods, unless they are fixed.
-        elif free.addresses == addresses_of(link.assigned) or self._is_wanted(free):
+        elif set(free.addresses) >= set(addresses_of(link.assigned)) or self._is_wanted(free):
             self._take(link, report, free)
         else:
             self._queue.add(link.lease, after=_OUTDATED_SECONDS)
-            if not link.is_outdated:
-                link.is_outdated = True
-                pod_label = f"{free.namespace}/{report.pod_name}"
-                self._logger.warning("pod %s stands by for %s, which was removed; recreate it", pod_label, free.title)
+            self._report_outdated(free, report)
+
+    def _report_outdated(self, reservation: Reservation, report: _Report) -> None:
+        pod = {"apiVersion": "v1", "kind": "Pod", "namespace": reservation.namespace}
+        pod |= {"name": report.pod_name, "uid": report.pod_uid}
+        message = f"this pod's link stays muted, because AddressPool {reservation.pool} no longer has "
+        message += f"{reservation.title}; recreate the pod to give it another address"
+        warn(self._cluster, pod, "StandbyOutdated", message, component=self._driver)
 
     def _take(self, link: _Link, report: _Report, reservation: Reservation) -> None:
         holder = Holder(

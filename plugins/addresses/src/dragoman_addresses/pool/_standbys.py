@@ -7,7 +7,7 @@ import threading
 from dataclasses import replace
 
 from dragoman_addresses.pool import _fixed, _standby_rules
-from dragoman_addresses.pool._choices import Choices, addresses_in_use
+from dragoman_addresses.pool._choices import Choices
 from dragoman_addresses.pool._identity import Identity
 from dragoman_addresses.pool._pods import StartingPods, find_pod
 from dragoman_addresses.pool._reservations import SPEC_KEY, STATE_KEY, Holder, Reservation, random_mac, read_reservation
@@ -17,8 +17,10 @@ from dragoman_addresses.pool._waiting import AddressUnavailable
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import AddressRole, AssignAddresses, AssignedAddresses, Cluster, JsonObject
 from dragoman_kit.pools import ipset, kinds
+from dragoman_kit.pools.fixed import Slot
 
 _SAME_PARENT = "another pod has the address on its link's parent, and ipvlan allows an address only once there"
+_NEW_RANGE = "it also needs an address from a range that was added or changed after that pod started"
 
 
 class Standbys:
@@ -94,10 +96,12 @@ class Standbys:
         has_same_parent = _shares_parent(request) and holder.node == self._node
         if obstacle := _obstacle(request, identity, pod) or (_SAME_PARENT if has_same_parent else ""):
             raise AddressUnavailable(f"{busy}; it cannot stand by, because {obstacle}", busy.candidates) from busy
-        if stored.is_fresh_copy or not set(slot.addresses) <= set(stored.addresses):  # The holder is still starting.
+        if stored.is_fresh_copy or not stored.addresses:  # The holder is still starting.
             raise busy
+        if (addresses := _addresses(slot, stored, pool)) is None:
+            raise AddressUnavailable(f"{busy}; it cannot stand by, because {_NEW_RANGE}", busy.candidates) from busy
 
-        assigned = pool.configuration(addresses_in_use(stored, pool))
+        assigned = pool.configuration(addresses)
         mac = random_mac()
         state = {
             STATE_KEY: stored.name,
@@ -128,6 +132,16 @@ def _is_movable(identity: Identity, pool: Pool) -> bool:
     """Return whether these are fixed addresses for which all pods of their item compete. A guest migrates instead."""
     items = (item for item in pool.fixed if not item.spec.stateful_set)
     return not identity.instance and any(item.slots == (identity.fixed,) for item in items)
+
+
+def _addresses(slot: Slot, stored: Reservation, pool: Pool) -> list[int] | None:
+    """Return a standby's address of each IP family, or None if one would have to be drawn, which only a holder can.
+
+    An update often follows an edit of the pool, so these may differ from the holder's.
+    """
+    usable = (*filter(pool.assigns, stored.addresses), *slot.addresses)
+    by_family = {ipset.family(address): address for address in usable}
+    return [by_family[family] for family in pool.usable] if by_family.keys() >= pool.usable.keys() else None
 
 
 def _obstacle(request: AssignAddresses, identity: Identity, pod: JsonObject) -> str:
