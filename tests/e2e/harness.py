@@ -316,7 +316,12 @@ def harnesses(stack: AsyncExitStack, link_kind: str) -> MakeHarness:
     """Return the function that makes nodes, which end with the stack."""
 
     async def make(
-        *, nri: NriOptions | None = None, api: ApiServer | None = None, defaults: bool = False, **settings: Any
+        *,
+        name: str = "sandbox",
+        nri: NriOptions | None = None,
+        api: ApiServer | None = None,
+        defaults: bool = False,
+        **settings: Any,
     ) -> Harness:
         folder = make_folder()
         stack.callback(remove_folder, folder)
@@ -328,12 +333,13 @@ def harnesses(stack: AsyncExitStack, link_kind: str) -> MakeHarness:
             merged = {"inventory": {"settle": 0.1}, "logging": {"level": "debug"}, **merged}
             merged["limits"] = {**LIMITS, **settings.get("limits", {})}
         node = await stack.enter_async_context(
-            SandboxNode(folder, settings=merged, pauses=_PAUSES, timings=timings, nri=nri, api=api)
+            SandboxNode(folder, name=name, settings=merged, pauses=_PAUSES, timings=timings, nri=nri, api=api)
         )
         node.agent = ForkedAgent.of(node)
         harness = Harness(node, link_kind)
         stack.push_async_callback(harness.close)
-        harness.apply(objects.device_class(), objects.device_class("dummy", objects.manager_is("dummy")))
+        if len(node.api.stored("nodes")) == 1:  # Nodes may share a server.
+            harness.apply(objects.device_class(), objects.device_class("dummy", objects.manager_is("dummy")))
         return harness
 
     return make

@@ -13,5 +13,5 @@
 8. A pod gets one link, also if two containers have the limit. Its address is in the written part of the subnet.
 9. No other new pod gets a fixed address. The pod that it is for waits while another has it, and then starts.
 
-A label of a namespace or of the node changes a version as an edit does.
+A label of a namespace or of the node changes a version as an edit does. The histories in ``moves`` test standbys.
 """

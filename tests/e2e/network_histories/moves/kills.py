@@ -1,0 +1,67 @@
+"""Kills an agent or the controller right after a chosen step of a move. ``install`` runs in that process."""
+
+import functools
+import os
+import signal
+from pathlib import Path
+
+from dragoman.reconcile.address_roles import AddressRoles
+from dragoman_addresses.controller._failover.reconciler import Failovers
+from dragoman_addresses.pool._roles import Roles
+from dragoman_hookspecs import AddressRole
+from dragoman_kit import pod
+from dragoman_testkit.sandbox.runtime import enter_network
+
+HOLDER_STEPS = ("stored standby", "muted", "released", "stored unconfirmed")
+SUCCESSOR_STEPS = ("taken", "probed", "stored active", "unmuted", "announced")
+CONTROLLER_STEP = "named"
+PRELUDE = f"{__name__}:install"
+FOLDER = "KILLS_FOLDER"
+"""The variable with a folder. A file in it that is named after a step kills the process once."""
+NETNS = "KILLS_NETNS"
+"""The variable with the path of an agent's network namespace."""
+
+
+def install():
+    if path := os.environ.get(NETNS):
+        enter_network(os.open(path, os.O_RDONLY))
+
+    # A restart also mutes and unmutes links, which is no step of a move.
+    stored_roles = set()
+    _kill_after(pod, "mute_link", lambda *_: "muted" if AddressRole.STANDBY in stored_roles else "")
+    _kill_after(pod, "probe_muted", lambda *_: "probed")
+    _kill_after(pod, "unmute_link", lambda *_: "unmuted" if AddressRole.ACTIVE in stored_roles else "")
+    _kill_after(pod, "announce_link", lambda *_: "announced")
+    _kill_after(Roles, "_write", lambda _self, _link, reservation: "taken" if reservation.holders else "released")
+    _kill_after(Failovers, "_write", lambda *_: CONTROLLER_STEP)
+
+    store = AddressRoles._store
+
+    async def store_and_kill(self, row, role, *, shared):
+        stored = await store(self, row, role, shared=shared)
+        stored_roles.add(role)
+        _reach(f"stored {role}")
+        return stored
+
+    AddressRoles._store = store_and_kill
+
+
+def _kill_after(owner, name, step_of):
+    original = getattr(owner, name)
+
+    @functools.wraps(original)
+    def call_and_kill(*arguments, **options):
+        result = original(*arguments, **options)
+        if step := step_of(*arguments):
+            _reach(step)
+        return result
+
+    setattr(owner, name, call_and_kill)
+
+
+def _reach(step):
+    try:
+        Path(os.environ[FOLDER], step).unlink()
+    except FileNotFoundError:
+        return
+    os.kill(os.getpid(), signal.SIGKILL)
