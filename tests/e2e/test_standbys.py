@@ -10,6 +10,7 @@ from dragoman_testkit import netns, objects
 from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.waiting import eventually
 from tests.e2e.harness import holds
+from tests.e2e.network_histories.moves import kills
 from tests.e2e.setups.boots import new_boot
 from tests.e2e.setups.standbys import IPV4, ITEM, Lan
 from tests.policy import packets
@@ -112,6 +113,27 @@ async def test_nothing_moves_while_the_api_server_is_away_and_a_silent_probe_end
 
     await harness.api.start()
     await lan.has_roles(one="active", two="standby")
+
+
+@extended
+async def test_an_interrupted_unmuting_finishes_while_the_api_server_is_away(make_harness, machine, tmp_path):
+    lan = Lan(await make_harness(), machine)
+    harness = lan.harness
+    harness.agent.prelude = kills.PRELUDE
+    harness.environ[kills.FOLDER] = str(tmp_path)
+    lan.network()
+    await harness.start()
+    await lan.start("one")
+    await lan.is_served_by("one")
+
+    await harness.api.stop(for_now=True)
+    lan.on_machine("link set eth0 down")
+    await eventually(lambda: is_muted(harness, "one"), "the holder is muted")
+    (tmp_path / "stored active").touch()
+    lan.on_machine("link set eth0 up", "address add 2001:db8::1/64 dev eth0 nodad")
+    await eventually(lambda: harness.agent.pid is None, "the agent is killed")
+    await harness.agent.start()
+    await lan.is_served_by("one")
 
 
 def is_muted(harness, pod):

@@ -195,7 +195,8 @@ class AddressRoles:
         assert isinstance(row.target, Link)
         context, addresses, interface = self._context, row.addresses.addresses, attachment.interface or row.interface
 
-        needs_no_answer = wanted is None and row.role is AddressRole.UNCONFIRMED
+        # An active link gets here if its unmuting was interrupted, and is then as good as unconfirmed.
+        needs_no_answer = wanted is None and row.role in (AddressRole.UNCONFIRMED, AddressRole.ACTIVE)
         if not (wanted is AddressRole.ACTIVE or needs_no_answer):
             return INTERVAL
         if needs_no_answer or row.role is AddressRole.STANDBY:
