@@ -70,7 +70,7 @@ def test_workloads_get_their_fixed_addresses_and_a_replacement_waits(node):
     assert 200 <= int(link(node, "db-3")[0].rpartition(".")[2]) <= 250
 
     node.apply(pod("hub-new", "office", labels=hub))
-    node.until(lambda: "may still be in use by pod hub-old" in node.run("get", "events"))
+    node.until(lambda: "is in use by pod default/hub-old" in node.run("get", "events"))
     assert "192.168.1.50 is in use by pod default/hub-old" in node.explain("pod/default/hub-new", "events")
     node.run("delete", "pod", "hub-old")
     wait_for(node, "hub-new")

@@ -2,8 +2,8 @@
 
 import pytest
 
+from dragoman_addresses.claims import unreported_nodes, usages
 from dragoman_addresses.controller._conflicts import Conflicts, duplicate_macs, problems
-from dragoman_addresses.controller.claims import unreported_nodes, usages
 from dragoman_addresses.controller.status import Counts, Occupancy, pool_status
 from dragoman_addresses.spec import Pool, RefusedPool, read_pool, read_pools
 from dragoman_kit.networks import NETWORK_ANNOTATION

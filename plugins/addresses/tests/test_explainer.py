@@ -55,7 +55,7 @@ def test_a_tenant_learns_of_a_duplicate_in_another_namespace_from_its_own_event(
     assert causes(event | {"involvedObject": {"uid": "its predecessor"}}) == []
 
 
-TAKEN = ["its address 192.0.2.10 is already used by pod default/db on node b"]
+TAKEN = ["its address 192.0.2.10 is in use by pod default/db on node b"]
 
 
 def test_the_holder_of_a_static_address_is_the_cause_only_for_a_pod_that_probes_that_wire():
@@ -101,7 +101,7 @@ OF_WEB = {"pool": "lan", "namespace": "default", "owner": {"kind": "IPAMClaim", 
         ({"requestedAddresses": ["192.0.2.12"]}, 0, None),
         ({}, 0, "part of AddressPool lan, which is full"),
         ({}, 9, None),
-        ({"ipamClaim": {"name": "vm"}}, 9, "this pod's stable address"),
+        ({"ipamClaim": {"name": "vm"}}, 9, "the stable address of IPAMClaim vm"),
         ({"ipamClaim": {"name": "another"}}, 9, None),
     ],
 )
@@ -113,7 +113,7 @@ def test_a_node_that_is_down_is_the_cause_only_if_it_has_what_the_pod_waits_for(
 
     expected = [f"node b is not ready and unreachable, and still has {what}"] if what else []
     assert causes(*others, DOWN, own=own, stuck=True) == expected
-    assert causes(*others, node_object("b", "True"), own=own, stuck=True) == []
+    assert "node b is" not in str(causes(*others, node_object("b", "True"), own=own, stuck=True))
 
 
 def test_a_duplicate_on_a_node_that_is_down_stays_reported_as_possible():

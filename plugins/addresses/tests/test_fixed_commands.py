@@ -284,8 +284,8 @@ def test_explain_says_why_an_ownerless_pod_with_a_workloads_labels_uses_the_rang
 def test_explain_names_the_pod_or_the_dead_node_that_has_the_address():
     waiting, old = claim("hub", "", pool="lan"), claim("old", "192.0.2.50/24", pool="lan", node="b")
     waiting["status"]["devices"] = []
-    assert explained(waiting, old, stuck=True) == "its fixed address 192.0.2.50 is in use by pod default/old on node b"
-    assert "still has this pod's fixed address" in explained(waiting, old, node_object("b", "Unknown"), stuck=True)
+    assert explained(waiting, old, stuck=True) == "the fixed address 192.0.2.50 is in use by pod default/old on node b"
+    assert "still has the fixed address" in explained(waiting, old, node_object("b", "Unknown"), stuck=True)
 
 
 def deployed(name, revision, node="a", container=None, ready=False):

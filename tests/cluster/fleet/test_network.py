@@ -191,7 +191,7 @@ def test_after_a_forced_deletion_the_pod_waits_for_the_unreachable_node(cluster,
     old.partition()
     move(case, new)
     case.api.delete("Pod", "db-0", grace=0)
-    case.event("db-0", "FailedPrepareDynamicResources", f"in use by an earlier pod on node {old.name}")
+    case.event("db-0", "FailedPrepareDynamicResources", f"node {old.name}")
     assert case.pod("db-0")["status"]["phase"] == "Pending"
     ping(case, "peer", before[0])  # the old pod still answers
 

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.json_access import objects_at, text_at
 
-__all__ = ["NODE_DOWN", "NodeState", "kubelet_without_limits", "shutdown_advice"]
+__all__ = ["NODE_DOWN", "NodeState", "if_machine_is_off", "kubelet_without_limits", "shutdown_advice"]
 
 NODE_DOWN = "NodeDown"
 """The reason of a problem whose cause is a node that is down.
@@ -71,7 +71,11 @@ class NodeState:
 
 def shutdown_advice(node: str) -> str:
     """Return the clause that says how to release what an unreachable node holds."""
-    command = f"kubectl taint node {shlex.quote(node)} {_OUT_OF_SERVICE}=nodeshutdown:NoExecute"
+    return if_machine_is_off(f"kubectl taint node {shlex.quote(node)} {_OUT_OF_SERVICE}=nodeshutdown:NoExecute")
+
+
+def if_machine_is_off(command: str) -> str:
+    """Return the clause that advises a command which would give a running machine's addresses to a second pod."""
     return f"make sure that the machine is off, and only then run: {command}"
 
 

@@ -18,7 +18,14 @@ from dragoman_kit.causes import NodeCauses, causes_in
 from dragoman_kit.heartbeats import Heartbeat
 from dragoman_kit.json_access import list_at, object_at, text_at
 
-__all__ = ["AgentReport", "Facts", "NodeReport", "ReportedProblem"]
+__all__ = ["PREPARE_FAILED", "AgentReport", "Facts", "NodeReport", "ReportedProblem"]
+
+PREPARE_FAILED = "PrepareFailed"
+"""The reason of a claim that its node cannot prepare.
+
+A plugin's problem with this reason adds none to ``dragoman status``. It rewords those of the pods in its ``pod_uids``
+whose message contains its ``evidence``.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

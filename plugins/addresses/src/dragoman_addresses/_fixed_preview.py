@@ -5,7 +5,7 @@ from typing import Final
 
 from dragoman_addresses import _fixed_checks
 from dragoman_addresses._pod_links import read_sources
-from dragoman_addresses.controller.claims import usages
+from dragoman_addresses.claims import usages
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import ObjectKind, ObjectReader
 from dragoman_kit.commands import kinds

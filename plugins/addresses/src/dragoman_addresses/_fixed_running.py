@@ -2,11 +2,12 @@
 
 from collections.abc import Iterator, Sequence
 
-from dragoman_addresses import _updates
+from dragoman_addresses import _waiting_pods
 from dragoman_addresses._down_nodes import down_nodes
+from dragoman_addresses.claims import Usage, usages
 from dragoman_addresses.controller import _missed_addresses
-from dragoman_addresses.controller.claims import Usage, usages
 from dragoman_addresses.pool import _jobs
+from dragoman_addresses.pool._diagnosis import State
 from dragoman_addresses.pool._fixed import slots_of
 from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, Reservation
 from dragoman_addresses.spec import Pool
@@ -78,9 +79,14 @@ def _standby(request: ExplainSubject, pool: Pool, own: Usage, addresses: str, ot
         return Cause(text=text, advice=advice)
 
     text += f" while pod {holder.namespace}/{holder.pod} on node {holder.node} has that"
-    if _updates.waits_for_subject(request, holder) and _is_unready(request.subject):
+    wait = _waiting_pods.diagnosis(request).of_fixed(pool, slots_of(pool, request.subject))
+    if wait and wait.state is State.OLD_POD and _is_unready(request.subject):
         advice = "that old pod ends only once this one is ready; if this one needs the link to become ready"
-        return Cause(text=text, advice=f"{advice}, {_updates.end_old_pod_first(request)}")
+        return Cause(text=text, advice=f"{advice}, {wait.advice}")
+    # With failover, the controller moves the address from a node that is down or deleted.
+    is_on_lost_node = wait and wait.state in (State.NODE_DOWN, State.NODE_DELETED) and not pool.failover_seconds
+    if wait and (is_on_lost_node or wait.state is State.NOT_ENTITLED):
+        return Cause(text=f"{own.interface} is a standby, and passes no packets while {wait.text}", advice=wait.advice)
     advice = "nothing: a standby takes over when that pod has ended"
     if pool.failover_seconds:
         advice += f", or has been unready or without a working link for {pool.failover_seconds} s"

@@ -9,8 +9,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 
 from dragoman_addresses._missing_pools import pools_in_use
+from dragoman_addresses.claims import Usage, named_pools, unreported_nodes, usages
 from dragoman_addresses.controller._missed_addresses import is_of_job, missed_address
-from dragoman_addresses.controller.claims import Usage, named_pools, unreported_nodes, usages
 from dragoman_addresses.pool._fixed import item_of
 from dragoman_addresses.pool._pods import has_ended
 from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, FIXED, Reservation

@@ -13,9 +13,9 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import NamedTuple
 
+from dragoman_addresses.claims import Usage, usages
 from dragoman_addresses.controller._conflicts import Conflicts
 from dragoman_addresses.controller._watches import node_addresses
-from dragoman_addresses.controller.claims import Usage, usages
 from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, FIXED, Reservation
 from dragoman_addresses.spec import Pool, StoredPool, read_pools
 from dragoman_hookspecs import AddressRole, Connect, JsonObject, json_key

@@ -25,7 +25,9 @@ def test_a_replacement_waits_for_the_old_pod_also_after_its_agent_was_killed(wor
     world.api.delete(f"{PODS}/hub-1")
     restarted, other = world.agent("a", old), world.agent("b")
     (request,) = schedule(world, "hub-2", "b")
-    with pytest.raises(DeviceError, match=r"fixed address 203\.0\.113\.50 may still be in use by pod hub-1 on node a"):
+    with pytest.raises(
+        DeviceError, match=r"fixed address 203\.0\.113\.50 may still be in use by pod shop/hub-1 on node a"
+    ):
         other.assign(request)
 
     end(world, restarted, old)
@@ -55,7 +57,7 @@ def test_pods_with_the_same_labels_share_out_a_list_and_a_further_link_uses_the_
     assert ({host(one), host(two)}, host(further) >= 200) == ({50, 51}, True)
 
     (request,) = schedule(world, "hub-3", "a")
-    with pytest.raises(DeviceError, match="may still be in use"):
+    with pytest.raises(DeviceError, match="all 2 of its fixed addresses are in use"):
         first.assign(request)
     end(world, second, two)
     assert host(first.assign(request)) == host(two)
@@ -90,13 +92,13 @@ def test_a_fixed_address_follows_a_renamed_pool_and_a_mac_waits_for_its_old_pod(
     agent = world.agent("a")
     old = start(world, agent, "hub-1", "a")
     world.edit(LAN, fixed=[item(51) | {"mac": MAC}])
-    with pytest.raises(DeviceError, match="may still be in use"):
+    with pytest.raises(DeviceError, match="is in use by pod"):
         start(world, agent, "hub-2", "a")
 
     world.api.delete(LAN)
     create(world, item(50), name="office")
     (request,) = schedule(world, "hub-3", "a", pool="office")
-    with pytest.raises(DeviceError, match="fixed one that another pod"):
+    with pytest.raises(DeviceError, match="in use by pod shop/hub-1 on node a"):
         agent.assign(request)
     end(world, agent, old)
     assert host(agent.assign(request)) == 50
@@ -156,7 +158,7 @@ def test_a_pod_that_waits_for_a_swapped_address_does_not_keep_its_former_one(wor
     start(world, agent, "web-1", "a", {"app": "web"})
     world.edit(LAN, fixed=[item(51, **hub), item(50, **web)])
 
-    with pytest.raises(DeviceError, match="fixed one that another pod"):
+    with pytest.raises(DeviceError, match="in use by pod shop/web-1 on node a, which is no longer entitled"):
         start(world, world.agent("b"), "hub-2", "b")
     assert [block["spec"]["cidr"] for block in world.api.list(BLOCKS)] == ["203.0.113.51/32"]
 

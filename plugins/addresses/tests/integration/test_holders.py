@@ -104,10 +104,12 @@ def test_a_reservation_that_is_being_deleted_gets_no_new_holder(world):
     assert world.holders() == [None]
 
 
-def test_a_successor_on_the_same_node_waits_without_advice_to_taint_it(world):
+def test_a_successor_on_the_same_node_waits_for_that_nodes_agent(world):
     agent = world.agent("a")
     agent.assign(*world.schedule("db-0", "a"))
-    with pytest.raises(DeviceError, match=r"earlier pod on node a; this pod starts once that node has released it$"):
+    with pytest.raises(
+        DeviceError, match=r"earlier pod on node a; this pod starts once that node's agent has released it"
+    ):
         agent.assign(*world.schedule("db-0", "a"))
 
 

@@ -190,7 +190,7 @@ def test_a_second_pod_waits_unless_it_is_the_target_of_a_migration(world, first,
 
 def test_neither_a_third_pod_nor_a_second_link_of_one_pod_gets_the_addresses(world):
     (a, source), _ = migrating(world)
-    with pytest.raises(DeviceError, match="in use by pod source on node a and pod target on node b"):
+    with pytest.raises(DeviceError, match="in use by pod shop/source on node a and pod shop/target on node b"):
         run(world, world.agent("c"), "third", "c")
     end(world, a, source, "source", ["b"])
     uid = world.api.get(f"{PODS}/target")["metadata"]["uid"]
@@ -237,7 +237,7 @@ def test_a_target_keeps_an_address_that_was_excluded_meanwhile_but_needs_its_ran
     ranges = world.api.get(f"{POOLS}/lan")["spec"]["ranges"]
     world.edit(f"{POOLS}/lan", ranges=[ranges[0] | {"end": FIRST}, ranges[1]])
     target = request(world, "target", "b")
-    with pytest.raises(DeviceError, match=f"{SECOND} of IPAMClaim web.lan is no longer in a range"):
+    with pytest.raises(DeviceError, match=f"{SECOND} of IPAMClaim web.lan is no longer in AddressPool"):
         world.agent("b").assign(target)
     world.edit(f"{POOLS}/lan", ranges=[ranges[0] | {"exclude": [SECOND]}, ranges[1]])
     assert world.agent("b", target.lease).assign(target).assigned.addresses == source.assigned.addresses

@@ -59,7 +59,7 @@ def test_the_jobs_of_a_cron_job_take_turns(world):
     agent = world.agent("a")
     first = start(world, agent, "backup-a", "a", owner=JOB)
     (request,) = schedule(world, "backup-b", "a", owner=JOB)
-    with pytest.raises(DeviceError, match="may still be in use"):
+    with pytest.raises(DeviceError, match="is in use by pod"):
         agent.assign(request)
 
     end(world, agent, first)

@@ -41,7 +41,7 @@ def test_the_pod_that_has_one_address_gets_the_other(world):
     (left_a, right_a), (left_b, right_b) = router(world, "one", "a"), router(world, "two", "b")
     first, second = world.agent("a"), world.agent("b")
     leases = [first.assign(left_a)]
-    with pytest.raises(DeviceError, match=r"together.*203\.0\.113\.50.*in use by pod one on node a"):
+    with pytest.raises(DeviceError, match=r"together.*203\.0\.113\.50.*in use by pod shop/one on node a"):
         second.assign(right_b)
     leases.append(first.assign(right_a))
     assert list(map(host, leases)) == [50, 60]
@@ -59,7 +59,7 @@ def test_the_later_claim_leaves_a_free_address_alone_until_the_earlier_one_has_i
         later = thread.submit(world.agent("b", cluster=seen).assign, right_b)
         until(lambda: seen.count("get", f"{RESERVATIONS}/shop.203.0.113.50") >= 2, "it waits for its turn")
         world.agent("a").assign(left_a)
-        with pytest.raises(DeviceError, match="in use by pod one"):
+        with pytest.raises(DeviceError, match="in use by pod shop/one"):
             later.result(60)
     assert world.holders() == ["a"]
 
@@ -69,7 +69,7 @@ def test_a_pod_whose_earlier_claim_is_late_still_gets_both(world, monkeypatch):
     (left_a, right_a), (left_b, _) = router(world, "one", "a"), router(world, "two", "b")
     first = world.agent("a")
     assert host(first.assign(right_a)) == 60
-    with pytest.raises(DeviceError, match="in use by pod one"):
+    with pytest.raises(DeviceError, match="in use by pod shop/one"):
         world.agent("b").assign(left_b)
     assert host(first.assign(left_a)) == 50
 

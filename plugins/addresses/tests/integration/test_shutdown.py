@@ -49,7 +49,7 @@ def test_it_waits_beyond_the_usual_time_and_gets_the_address(world, requested):
 def test_a_node_whose_taint_is_removed_in_time_keeps_the_address(world):
     world.edit(f"{NODES}/a", taints=[])
     until(lambda: not is_labelled(world), "the label is gone")
-    with pytest.raises(DeviceError, match=f"machine is off, and only then run: kubectl taint node a {OUT_OF_SERVICE}"):
+    with pytest.raises(DeviceError, match="is in use on node a"):
         world.agent("b", wait=0.01).assign(*world.schedule("new", "b", pool="one", requested=("203.0.113.5",)))
 
 

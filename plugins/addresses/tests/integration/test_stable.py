@@ -61,9 +61,7 @@ def test_after_a_forced_deletion_the_pod_waits_until_the_node_is_out_of_service(
     old = a.assign(*world.schedule("db-0", "a"))
     a.call("stop")
     (request,) = world.schedule("db-0", "b")
-    with pytest.raises(
-        DeviceError, match=f"pod db-0 may still be in use by an earlier pod on node a.*{OUT_OF_SERVICE}"
-    ):
+    with pytest.raises(DeviceError, match="pod db-0 may still be in use by an earlier pod on node a"):
         b.assign(request)
     b.call("stop")
 
@@ -294,7 +292,7 @@ def test_an_excluded_or_newly_requested_address_replaces_the_kept_one(world):
     a = world.agent("a", wait=20)
     first = a.assign(*world.schedule("db-0", "a", requested=("192.0.2.5", "2001:db8::5")))
     assert first.assigned.addresses == ("192.0.2.5/28", "2001:db8::5/64")
-    with pytest.raises(DeviceError, match=r"192\.0\.2\.5 is the stable address of another"):
+    with pytest.raises(DeviceError, match=r"192\.0\.2\.5 is in use by pod shop/db-0 on node a"):
         world.agent("b").assign(*world.schedule("db-1", "b", requested=("192.0.2.5",)))
     a.release(first)
     ranges = [{"cidr": "192.0.2.0/28", "start": "192.0.2.9", "end": "192.0.2.9"}, {"cidr": "2001:db8::/64"}]
@@ -309,8 +307,8 @@ def test_a_requested_address_is_taken_from_another_nodes_block_once_it_is_free(w
     leases = [a.assign(*world.schedule(f"web-{number}", "a", pool="plain")) for number in range(2)]
     assert len(world.cidrs()) == 1
     (request,) = world.schedule("web", "b", pool="plain", requested=(leases[0].assigned.addresses[0].split("/")[0],))
-    for node, message in ((a, "is in use; end the pod"), (world.agent("c"), "is in use on node a")):
-        with pytest.raises(DeviceError, match=message):
+    for node in (a, world.agent("c")):
+        with pytest.raises(DeviceError, match="is in use on node a"):
             node.assign(request)
     a.release(leases[0])
     assert b.assign(request).assigned.addresses == leases[0].assigned.addresses

@@ -75,7 +75,7 @@ def test_any_pod_but_that_of_a_rolling_update_waits(world, revision, deployment,
         body = world.api.get(f"{PODS}/old")
         world.api.update(f"{PODS}/old", body | {"metadata": body["metadata"] | {"finalizers": ["example.com/keep"]}})
         world.api.delete(f"{PODS}/old")
-    with pytest.raises(DeviceError, match=r"in use by pod old on node a") as error:
+    with pytest.raises(DeviceError, match=r"in use by pod shop/old on node a") as error:
         world.agent("b").assign(request_of(world, "new", "b", revision, deployment))
     assert "stand by" not in str(error.value)
 

@@ -7,9 +7,9 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
+from dragoman_addresses.claims import CLAIMS
 from dragoman_addresses.controller._dead_nodes import DeadNodes
 from dragoman_addresses.controller._watches import Watches
-from dragoman_addresses.controller.claims import CLAIMS
 from dragoman_addresses.settings import ControllerSettings
 from dragoman_addresses.spec import BLOCKS, POOLS, read_pool
 from dragoman_hookspecs import ApiRefused, DragomanError

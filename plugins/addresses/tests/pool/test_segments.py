@@ -5,11 +5,11 @@ import random
 
 import pytest
 
+from dragoman_addresses.claims import CLAIMS
 from dragoman_addresses.controller._conflicts import Conflicts
 from dragoman_addresses.controller._segments import Segments
 from dragoman_addresses.controller._tallies import Tallies
 from dragoman_addresses.controller._watches import Watches
-from dragoman_addresses.controller.claims import CLAIMS
 from dragoman_addresses.controller.status import Occupancy
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.spec import POOLS

@@ -22,8 +22,8 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from dragoman_addresses.claims import Usage
 from dragoman_addresses.controller._wiring import Wiring
-from dragoman_addresses.controller.claims import Usage
 from dragoman_addresses.pool._reservations import MACHINE_INSTANCE, SPEC_KEY, STATE_KEY
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import AddressRole, Problem

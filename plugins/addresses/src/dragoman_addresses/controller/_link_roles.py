@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
-from dragoman_addresses.controller import claims
+from dragoman_addresses import claims
 from dragoman_addresses.pool._reservations import FIXED, SPEC_KEY, STATE_KEY, Holder
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.claims import StatusData

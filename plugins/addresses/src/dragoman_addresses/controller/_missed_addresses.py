@@ -8,7 +8,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from typing import Final, NamedTuple
 
-from dragoman_addresses.controller.claims import Usage
+from dragoman_addresses.claims import Usage
 from dragoman_addresses.pool import _fixed, _jobs
 from dragoman_addresses.pool._identity import machine_instance
 from dragoman_addresses.pool._reservations import Reservation

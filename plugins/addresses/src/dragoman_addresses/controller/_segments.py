@@ -16,10 +16,10 @@ import threading
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 
+from dragoman_addresses.claims import Usage
 from dragoman_addresses.controller._conflicts import Conflicts
 from dragoman_addresses.controller._watches import BlockRecord, ClaimRecord, NodeRecord, PoolRecord, Watches
 from dragoman_addresses.controller._wiring import Wiring
-from dragoman_addresses.controller.claims import Usage
 from dragoman_addresses.pool.blocks import SEGMENT
 from dragoman_addresses.spec import Pool
 from dragoman_kit.controllers import Index

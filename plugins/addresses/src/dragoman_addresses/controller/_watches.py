@@ -18,7 +18,7 @@ from typing import Any
 
 import msgspec
 
-from dragoman_addresses.controller import claims
+from dragoman_addresses import claims
 from dragoman_addresses.controller._link_roles import FixedLink, fixed_links
 from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
 from dragoman_addresses.pool.blocks import network_of

@@ -9,7 +9,7 @@ A ``Usage`` is one address of one device, with its node and its ``Link``: the ho
 from collections import Counter
 from collections.abc import Hashable, Iterable
 
-from dragoman_addresses.controller.claims import Link, Usage
+from dragoman_addresses.claims import Link, Usage
 from dragoman_kit.pools import ipset
 
 

@@ -53,7 +53,7 @@ def choose_address(reservation: Reservation, blocks: NodeBlocks, pool: Pool, fam
     if address in choices.held:
         raise DeviceError(
             f"the stable address {ipset.ip(address)} of {reservation.owner} is in use by a node or as a static "
-            f"address; remove it there, or exclude it from {pool.title} to get another"
+            f"address; remove it there, or exclude it from {pool.origin or pool.title} to get another"
         )
     if address not in usable:  # The caller has removed whereabouts' addresses from the pool.
         raise AddressUnavailable(f"whereabouts has assigned the requested address {ipset.ip(address)}; ask for another")
@@ -75,7 +75,7 @@ def addresses_in_use(reservation: Reservation, pool: Pool) -> tuple[int, ...]:
     for address in reservation.addresses:
         if not (pool.assigns(address) or any(address in subnet.bounds for subnet in pool.subnets)):
             raise DeviceError(
-                f"the address {ipset.ip(address)} of {reservation.owner} is no longer in a range of AddressPool "
-                f"{pool.name}; restore the range, or restart the virtual machine to give it another address"
+                f"the address {ipset.ip(address)} of {reservation.owner} is no longer in "
+                f"{pool.title}; restore the range, or restart the virtual machine to give it another address"
             )
     return reservation.addresses

@@ -22,7 +22,7 @@ from typing import NamedTuple
 from dragoman_addresses.pool import _fixed, _jobs
 from dragoman_addresses.pool._identity import Identity, allocated_links, machine_instance
 from dragoman_addresses.pool._reservations import find_claim
-from dragoman_addresses.pool._waiting import AddressUnavailable
+from dragoman_addresses.pool._waiting import AddressHeld
 from dragoman_addresses.pool._warning_checks import WarningChecks
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import AddressLease, AssignAddresses, Cluster, DeviceError, JsonObject
@@ -172,12 +172,7 @@ class FixedLinks:
             if not holders or any(each.pod_uid == metadata["uid"] or each.lease == link.lease for each in holders):
                 return True
 
-        user = f"pod {holders[0].pod}" if holders[0].pod else "an earlier pod"
-        raise AddressUnavailable(
-            f"this pod takes its fixed addresses together, and {reservation.title} of "
-            f"{link.pool.origin or link.pool.title} may still be in use by {user} on node {holders[0].node}; "
-            "this pod starts once that node has released it"
-        )
+        raise AddressHeld.of(reservation, link.pool.name)
 
 
 def _wanted(pool: Pool, pod: JsonObject, requested: Sequence[str]) -> list[Slot]:

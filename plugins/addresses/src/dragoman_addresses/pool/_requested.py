@@ -9,13 +9,12 @@ asked to return the address, and the claim waits. Addresses are integers, see ``
 from collections.abc import Callable, Iterable, Sequence
 
 from dragoman_addresses.pool import _known
-from dragoman_addresses.pool._waiting import AddressUnavailable
+from dragoman_addresses.pool._waiting import AddressHeld, AddressUnavailable
 from dragoman_addresses.pool.blocks import NodeBlocks, State
 from dragoman_addresses.spec import Pool, StoredPool
 from dragoman_hookspecs import AssignAddresses, DeviceError, merge_parameters
 from dragoman_hookspecs.values import HOST_ADDRESS
 from dragoman_kit.json_access import object_at
-from dragoman_kit.nodes import shutdown_advice
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
 
@@ -84,17 +83,11 @@ def obtain(blocks: NodeBlocks, address: int) -> None:
     for other in others:
         node = other["spec"]["nodeName"]
         if not node:  # The block belongs to an AddressReservation.
-            raise AddressUnavailable(
-                f"address {ip} is the stable address of another pod or claim, or a fixed one that another pod still "
-                "has; 'dragoman addresses' shows which"
-            )
+            raise AddressHeld(f"address {ip} is reserved; 'dragoman addresses {ip}' shows for whom", address=address)
         blocks.ask_for(other)
     if others:
-        raise AddressUnavailable(
-            f"address {ip} is in use on node {node}, or that node's agent has not returned it; free it there; "
-            f"if that node is down, {shutdown_advice(node)}",
-            IpSet.of([address]),
-        )
+        message = f"address {ip} is in use on node {node}, or that node's agent has not returned it"
+        raise AddressHeld(message, IpSet.of([address]), address=address)
 
     # A block that is being returned must not be used again, so finish its deletion and create a new one.
     if any(own.state is not State.RETURNING for own in ours):

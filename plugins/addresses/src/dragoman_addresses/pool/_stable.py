@@ -15,7 +15,7 @@ Addresses are integers, see ``ipset``. A *restored* reservation was recreated fr
 import contextlib
 import threading
 import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import replace
 from http import HTTPStatus
 
@@ -40,7 +40,7 @@ from dragoman_addresses.pool._reservations import (
     read_reservation,
 )
 from dragoman_addresses.pool._roles import Roles
-from dragoman_addresses.pool._waiting import AddressUnavailable
+from dragoman_addresses.pool._waiting import AddressHeld, AddressUnavailable
 from dragoman_addresses.pool._whereabouts import KEPT, Whereabouts
 from dragoman_addresses.pool.blocks import HOLDER_LABEL, NodeBlocks, State, holder_label
 from dragoman_addresses.pool.cache import ANY_REFUSAL
@@ -58,7 +58,7 @@ from dragoman_hookspecs import (
     api_path,
 )
 from dragoman_kit.controllers import Informer, WorkQueue
-from dragoman_kit.nodes import NodeState, shutdown_advice
+from dragoman_kit.nodes import NodeState
 from dragoman_kit.pools import ipset, kinds
 
 _NOT_SET_UP = (HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN, HTTPStatus.UNPROCESSABLE_ENTITY)
@@ -314,7 +314,7 @@ class StableAddresses:
                 )
             check_one_interface(reservation, holder)
             if holders and not is_migration(self._cluster, reservation, holders, holder):
-                raise AddressUnavailable(f"{what} {self._why_held(holders, reservation)}")
+                raise AddressHeld.of(reservation)
             holders.append(holder)
 
         if self._is_in_a_pod(reservation):
@@ -330,21 +330,6 @@ class StableAddresses:
                 f"AddressReservation {reservation.name} is being changed or deleted; the kubelet will retry"
             )
         return held
-
-    def _why_held(self, holders: Sequence[Holder], reservation: Reservation) -> str:
-        """Return the end of the error message: who has the addresses, and what the new pod waits for."""
-        if len(holders) > 1:
-            users = " and ".join(f"pod {user.pod} on node {user.node}" for user in holders)
-            awaited = "one of them"
-        else:
-            is_named = reservation.owner.kind == FIXED and holders[0].pod
-            users = f"{f'pod {holders[0].pod}' if is_named else 'an earlier pod'} on node {holders[0].node}"
-            awaited = "that node"
-        why = f"may still be in use by {users}; this pod starts once {awaited} has released it"
-        if all(holder.node == self._node for holder in holders):
-            return why
-        node = holders[0].node if len(holders) == 1 else "NAME"
-        return f"{why}; if that node is down, {shutdown_advice(node)}"
 
     def _choose(self, reservation: Reservation, request: AssignAddresses, pool: Pool, choices: Choices) -> Reservation:
         """Choose and store the addresses of a reservation that has no other holder.

@@ -13,7 +13,7 @@ from dragoman_addresses.pool._pods import StartingPods, find_pod
 from dragoman_addresses.pool._reservations import SPEC_KEY, STATE_KEY, Holder, Reservation, random_mac, read_reservation
 from dragoman_addresses.pool._roles import NO_ROLE_KEY, Roles
 from dragoman_addresses.pool._stable import StableAddresses
-from dragoman_addresses.pool._waiting import AddressUnavailable
+from dragoman_addresses.pool._waiting import AddressHeld, AddressUnavailable
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import AddressRole, AssignAddresses, AssignedAddresses, Cluster, JsonObject
 from dragoman_kit.pools import ipset, kinds
@@ -95,11 +95,11 @@ class Standbys:
             raise busy
         has_same_parent = _shares_parent(request) and holder.node == self._node
         if obstacle := _obstacle(request, identity, pod) or (_SAME_PARENT if has_same_parent else ""):
-            raise AddressUnavailable(f"{busy}; it cannot stand by, because {obstacle}", busy.candidates) from busy
+            raise _with_obstacle(busy, obstacle)
         if stored.is_fresh_copy or not stored.addresses:  # The holder is still starting.
             raise busy
         if (addresses := _addresses(slot, stored, pool)) is None:
-            raise AddressUnavailable(f"{busy}; it cannot stand by, because {_NEW_RANGE}", busy.candidates) from busy
+            raise _with_obstacle(busy, _NEW_RANGE)
 
         assigned = pool.configuration(addresses)
         mac = random_mac()
@@ -126,6 +126,12 @@ class Standbys:
     def _is_rolling_update(self, stored: Reservation, holder: Holder, pod: JsonObject) -> bool:
         old = find_pod(self._cluster, stored.namespace, holder.pod)
         return old is not None and old["metadata"]["uid"] == holder.pod_uid and _standby_rules.is_replaced_by(old, pod)
+
+
+def _with_obstacle(busy: AddressUnavailable, obstacle: str) -> AddressUnavailable:
+    if isinstance(busy, AddressHeld):
+        busy.obstacle = obstacle
+    return busy
 
 
 def _is_movable(identity: Identity, pool: Pool) -> bool:

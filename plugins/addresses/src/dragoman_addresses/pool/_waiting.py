@@ -14,6 +14,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator
 
 from dragoman_addresses import _shared_wires
+from dragoman_addresses.pool._reservations import Reservation
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import DeviceError
 from dragoman_kit.pools import ipset
@@ -41,6 +42,36 @@ class AddressUnavailable(DeviceError):
         super().__init__(message)
         self.candidates = candidates or IpSet()
         """The addresses that would do, if the nodes whose blocks they are in returned them."""
+
+
+class AddressHeld(AddressUnavailable):
+    """Somebody else has the ``reservation`` or the ``address`` that a claim needs. ``_held`` then finds out who.
+
+    ``pool`` is set if that is for another link of the pod.
+    """
+
+    def __init__(
+        self,
+        message: str,
+        candidates: IpSet | None = None,
+        *,
+        reservation: Reservation | None = None,
+        address: int | None = None,
+        pool: str = "",
+    ) -> None:
+        super().__init__(message, candidates)
+        self.reservation = reservation
+        self.address = address
+        self.pool = pool
+        self.obstacle = ""
+        """Why the pod cannot stand by instead."""
+
+    @classmethod
+    def of(cls, reservation: Reservation, pool: str = "") -> AddressHeld:
+        """Return the error for a reservation that has other holders."""
+        nodes = " and ".join(holder.node for holder in reservation.holders)
+        message = f"{reservation.title} may still be in use on node {nodes}; this pod starts once it is released"
+        return cls(message, reservation=reservation, pool=pool)
 
 
 class Exhausted(AddressUnavailable):

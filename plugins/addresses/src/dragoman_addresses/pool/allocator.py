@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 
 from dragoman_addresses.pool._requested import obtain
 from dragoman_addresses.pool._taken import farthest_first
-from dragoman_addresses.pool._waiting import AddressUnavailable, Exhausted
+from dragoman_addresses.pool._waiting import AddressHeld, Exhausted
 from dragoman_addresses.pool.blocks import Block, NodeBlocks, State
 from dragoman_addresses.spec import Pool
 from dragoman_kit.pools import ipset
@@ -156,8 +156,9 @@ class NodeAllocator:
 
     def _requested(self, pool: Pool, address: int) -> int:
         if address in self.used(pool.network) or address not in pool.usable[ipset.family(address)]:
-            raise AddressUnavailable(
-                f"the requested address {ipset.ip(address)} is in use; end the pod that has it, or ask for another"
+            raise AddressHeld(
+                f"the requested address {ipset.ip(address)} is in use; end the pod that has it, or ask for another",
+                address=address,
             )
         obtain(self.node, address)
         return address

@@ -18,7 +18,7 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from http import HTTPStatus
 
-from dragoman_addresses.pool import _fixed, _groups, _ipam_claims, _known, _namespaces, _version
+from dragoman_addresses.pool import _fixed, _groups, _held, _ipam_claims, _known, _namespaces, _version
 from dragoman_addresses.pool._choices import Choices
 from dragoman_addresses.pool._fixed_links import FixedLinks
 from dragoman_addresses.pool._full_pool import FullPools
@@ -33,7 +33,7 @@ from dragoman_addresses.pool._stable import CrdOutdated, StableAddresses, setup_
 from dragoman_addresses.pool._standbys import Standbys
 from dragoman_addresses.pool._static_check import StaticCheck
 from dragoman_addresses.pool._taken import TakenAddresses
-from dragoman_addresses.pool._waiting import AddressUnavailable, Exhausted, Waiters
+from dragoman_addresses.pool._waiting import AddressHeld, AddressUnavailable, Exhausted, Waiters
 from dragoman_addresses.pool._warning_checks import WarningChecks
 from dragoman_addresses.pool._whereabouts import Whereabouts
 from dragoman_addresses.pool.allocator import NodeAllocator
@@ -218,6 +218,10 @@ class _Session:
             assigned = self._wait_for_addresses(request, guest, timeout)
         except Exhausted as error:
             raise AddressUnavailable(self._full_pools.message(error) + self._taken.note(error.pool)) from error
+        except AddressHeld as error:
+            node, namespace = self._context.node_name, request.allocation.claim_namespace
+            view = _held.AgentView(cluster=self._cluster, driver=self._driver, own_node=node, namespace=namespace)
+            raise AddressUnavailable(_held.message(error, request, view, self._cache.pool)) from error
         self._assigned[request.lease.id] = assigned
         if guest and request.lease.assigned is None:
             self._warning_checks.add(request, functools.partial(guest.warn_unless_kept, assigned))

@@ -124,9 +124,12 @@ def _headline(report: Report, titles: Titles) -> str:
 def _other_reasons(report: Report, titles: Titles) -> Iterator[str]:
     """Yield the reasons besides the main cause.
 
-    A reason is skipped if it only repeats the main cause: if it mentions a generated object, or the CDI guard.
+    A reason is skipped if it only repeats the main cause: if it quotes that, or names a generated object or a guard.
     """
+    main_texts = [report.main_cause.text] if report.main_cause else []
     for reason in _without_echoes(report.blocked):
+        if isinstance(reason, NodeFailure) and reason.quotes_any(main_texts):
+            continue
         if not _is_guard(reason) and not mentions_any(of_reason(reason, None), titles):
             yield Phrase("also, ", _reason(report, reason, titles))
 

@@ -19,6 +19,7 @@ from dragoman_kit.commands import kinds
 from dragoman_kit.commands.offers import Survey
 from dragoman_kit.controllers import ClaimedDevice
 from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.nodes import NodeState
 from dragoman_kit.offers import Need, usable_offers
 from dragoman_kit.reports import NodeReport
 from dragoman_kit.wording import some
@@ -74,6 +75,11 @@ def _nodes(request: ExplainNetwork, survey: Survey, needs: Sequence[Need], writt
     if written and written.spec.groups:
         ungrouped = survey.nodes.selected(written.spec.node_selector) - causes.keys() - parents.keys()
         causes |= dict.fromkeys(ungrouped, f"the label {written.spec.group_by} is in none of the groups")
+
+    for node in map(NodeState.of, request.objects.list(kinds.NODES) or ()):
+        if node.is_down and node.name in parents:
+            del parents[node.name]
+            causes[node.name] = f"it is {node.summary}"
 
     rows: list[JsonObject] = [
         {"node": node, "offered": False, "links": [], "cause": why} for node, why in sorted(causes.items())

@@ -45,6 +45,8 @@ class Coverage:
         self._watches = watches
         self._lock = threading.Lock()
         self._nodes: Nodes | None = None
+        self._down: _Names = frozenset()
+        """The nodes that are down. It is read together with ``_nodes``."""
         self._known: dict[str, dict[Need, tuple[Diagnosis, _Names]]] = {}
         """For each entry, the diagnoses and their absent nodes. Thousands of Networks may share one."""
         self._tallies: dict[str, _Tally] = {}
@@ -78,8 +80,10 @@ class Coverage:
             total = usable + len(out) + len(ungrouped)
             lost = self._lost(network.name, out)
             self._tallies[network.name] = _Tally(usable, total, selected, out, lost)
+            # A node that is down still has its slices. Only the count leaves it out, so readiness does not flap.
+            shown = usable - len((self._down & selected) - out)
 
-        counts: dict[str, object] = {"nodes": usable, "selectedNodes": total, "nodesShown": f"{usable}/{total}"}
+        counts: dict[str, object] = {"nodes": shown, "selectedNodes": total, "nodesShown": f"{shown}/{total}"}
         if lost:
             counts["lostNodes"] = sorted(lost)[:MAX_NAMED_NODES]
         return Availability(_status.verdict(list(zip(network.links, diagnoses, strict=True)), ungrouped), counts)
@@ -108,6 +112,7 @@ class Coverage:
         return sum(device.has_link and device.device_class == name for device in devices)
 
     def _read_nodes(self) -> Nodes:
+        self._down = frozenset(node.name for node in self._watches.nodes.get(None) if node.is_down)
         labels = {node.name: node.labels for node in self._watches.nodes.get(None)}
         return Nodes(self._watches.reports.get(None), labels or None)
 

@@ -53,6 +53,7 @@ class Node:
     name: str
     labels: Mapping[str, str]
     is_ready: bool
+    is_down: bool
 
 
 class Watches:
@@ -192,7 +193,7 @@ def _with_head(head: JsonObject, body: JsonObject) -> JsonObject:
 def _node(body: JsonObject) -> Node:
     labels = {sys.intern(key): sys.intern(value) for key, value in object_at(body, "metadata", "labels").items()}
     state = NodeState.of(body)
-    return Node(name=sys.intern(state.name), labels=labels, is_ready=state.ready in ("True", ""))
+    return Node(name=sys.intern(state.name), labels=labels, is_ready=state.ready in ("True", ""), is_down=state.is_down)
 
 
 def _slice(body: JsonObject) -> Slice:

@@ -17,6 +17,7 @@ from dragoman.cli import command_plugins, plugin_commands
 from dragoman.cli.cluster_devices import DeviceId
 from dragoman.cli.cluster_objects import ClusterObjects, DeviceUsage, list_slices
 from dragoman.cli.status.down_nodes import without_failed_prepares
+from dragoman.model.claims.claim import Claim
 from dragoman.status.usage import link_counts
 from dragoman.status.views import DeviceView, NetworkUsage, NodeOverview, Overview
 from dragoman_hookspecs import Cause, ExplainStatus, JsonObject, NetworkSummary, ObjectKind, Problem
@@ -25,7 +26,7 @@ from dragoman_kit.commands.reader import CompactReader, Forbidden
 from dragoman_kit.commands.terminal import status_line
 from dragoman_kit.nodes import NODE_DOWN
 from dragoman_kit.redaction import described, redact_text
-from dragoman_kit.reports import ReportedProblem
+from dragoman_kit.reports import PREPARE_FAILED, ReportedProblem
 
 
 @dataclass(frozen=True)
@@ -88,6 +89,8 @@ class StatusPlugins:
             match record:
                 case NetworkSummary():
                     networks.append(counter.usage(record))
+                case Problem() if record.reason == PREPARE_FAILED:
+                    problems = _with_cause_of_prepare(problems, record, usage.claims)
                 case Problem() if record.reason not in reported:
                     message, advice = redact_text(record.message), redact_text(record.advice)
                     problems.append(ReportedProblem(reason=record.reason, message=message, advice=advice))
@@ -120,6 +123,22 @@ class StatusPlugins:
                     yield from explainer(request)
                 except Exception as error:  # noqa: BLE001 - the status is useful without a plugin's part
                     yield Cause(text=f"{owner} could not add what it knows: {described(error)}")
+
+
+def _with_cause_of_prepare(
+    problems: Sequence[ReportedProblem], cause: Problem, claims: Sequence[Claim]
+) -> list[ReportedProblem]:
+    """Reword the failed prepares that a plugin explains. It knows the present state, and sees all namespaces."""
+    uids = {claim.uid for claim in claims if any(pod.uid in cause.pod_uids for pod in claim.reserved_for)}
+    reworded = []
+    for problem in problems:
+        is_of_pod = problem.reason == PREPARE_FAILED and problem.facts and problem.facts.claim_uid in uids
+        if is_of_pod and cause.evidence in problem.message:
+            message, advice = redact_text(cause.message), redact_text(cause.advice)
+            reworded.append(msgspec.structs.replace(problem, message=message, advice=advice))
+        else:
+            reworded.append(problem)
+    return reworded
 
 
 def _request(reader: CompactReader, driver: str, node: str) -> ExplainStatus:

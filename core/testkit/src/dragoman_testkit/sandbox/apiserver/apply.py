@@ -1,10 +1,11 @@
-"""The fake API server's patches: RFC 7386 merge patch, and as much of server-side apply as DRA drivers use.
+"""The fake API server's patches: merge patch, part of JSON patch, and as much of server-side apply as DRA drivers use.
 
 An apply merges a claim's ``status.devices`` by their map key. ``managedFields`` records which entries each field
 manager applied, so that an entry disappears when that manager leaves it out. Any other apply acts as a merge patch
 that also removes the keys which its manager applied before and now leaves out. Its lists are replaced as a whole.
 """
 
+import copy
 import json
 from collections.abc import Sequence
 from typing import Any
@@ -31,6 +32,32 @@ def merge_patch(target: Any, patch: Any) -> Any:
             result.pop(key, None)
         else:
             result[key] = merge_patch(result.get(key), value)
+    return result
+
+
+def json_patch(target: JsonObject, operations: Sequence[JsonObject]) -> JsonObject:
+    """Return the result of a JSON patch (RFC 6902) with test, add, replace and remove, on the keys of objects.
+
+    >>> json_patch({"a": {"b": 1}}, [{"op": "test", "path": "/a/b", "value": 1}, {"op": "remove", "path": "/a/b"}])
+    {'a': {}}
+    """
+    result = copy.deepcopy(target)
+    for operation in operations:
+        steps = str(operation.get("path")).split("/")[1:] or [""]
+        *parents, key = (step.replace("~1", "/").replace("~0", "~") for step in steps)
+        parent: Any = result
+        for step in parents:
+            parent = parent.get(step) if isinstance(parent, dict) else None
+
+        match operation.get("op") if isinstance(parent, dict) else None:
+            case "test" if parent.get(key) == operation.get("value"):
+                pass
+            case "remove" if key in parent:
+                del parent[key]
+            case "add" | "replace" as verb if verb == "add" or key in parent:
+                parent[key] = operation.get("value")
+            case _:
+                raise StatusError(422, "Invalid", "the server rejected our request due to an error in our request")
     return result
 
 
