@@ -22,7 +22,7 @@ from tests.cluster.harness.tools import Failed, environment
 from tests.cluster.sriov.cluster import SriovCluster
 from tests.cluster.sriov.guest import DISK_IMAGE
 from tests.cluster.sriov.site import SRIOV_POOL, Site
-lazy from tests.bench.cluster import dranet, multus, pods, slow_api
+lazy from tests.bench.cluster import dranet, multus, pods, probes, slow_api
 lazy from tests.cluster.harness.wire import record
 
 DISK = Path("/tmp/dragoman-cluster")
@@ -53,7 +53,8 @@ def main() -> None:
     peer.add_argument("--dranet", type=Path, metavar="BINARY", help="compare it with this dranet instead")
     peer.add_argument("--multus", type=Path, metavar="FOLDER", help="or with the Multus and whereabouts in this folder")
     peer.add_argument("--slow-api", action="store_true", help="or measure how its slow API requests delay other pods")
-    bench.add_argument("--against", type=Path, metavar="PYTHON", help="with --dranet: measure that installation too")
+    peer.add_argument("--probes", action="store_true", help="or measure what a Network's probe costs all pods")
+    bench.add_argument("--against", type=Path, metavar="PYTHON", help="with --dranet or --probes: another installation")
     for name, what in _FORWARDED.items():
         words.add_parser(name, help=what)
     # What follows these words is for the program, also its --help and --.
@@ -82,17 +83,23 @@ def _do(given: argparse.Namespace, rest: Sequence[str]) -> int:
             _quietly()
             record.record()
         case "bench":
-            if given.against and not given.dranet:
-                raise Failed("--against works only with --dranet")
-            _quietly()
-            if given.multus:
-                return multus.bench(given.multus)
-            if given.slow_api:
-                return slow_api.bench()
-            return dranet.bench(given.dranet, given.against) if given.dranet else pods.bench()
+            return _bench(given)
         case _:
             return _forward(given.word, rest)
     return 0
+
+
+def _bench(given: argparse.Namespace) -> int:
+    if given.against and not (given.dranet or given.probes):
+        raise Failed("--against works only with --dranet or --probes")
+    _quietly()
+    if given.probes:
+        return probes.bench(given.against)
+    if given.multus:
+        return multus.bench(given.multus)
+    if given.slow_api:
+        return slow_api.bench()
+    return dranet.bench(given.dranet, given.against) if given.dranet else pods.bench()
 
 
 def _up(given: argparse.Namespace) -> None:

@@ -11,12 +11,14 @@ from dragoman.model.devices.host_links import Topology
 from dragoman_hookspecs import (
     Attached,
     DeviceError,
+    EarlyProbe,
     ForeignLink,
     JsonObject,
     Link,
     LinkMissing,
     Netns,
     Parameters,
+    ProbeAttempt,
     Record,
 )
 
@@ -162,6 +164,11 @@ class MemoryLinks:
         """Delete a link that ``put_inside`` has put there."""
         if await self.find_inside(link, netns):
             self.take_out(link.identity)
+
+    async def probe_early(
+        self, link: Link, parameters: Parameters, attempt: ProbeAttempt, gateways: Sequence[str]
+    ) -> EarlyProbe | None:
+        """Return None: these links carry no traffic."""
 
     async def set_muted(self, netns: Netns, interface: str, *, muted: bool) -> None:
         """Do nothing: these links carry no traffic."""

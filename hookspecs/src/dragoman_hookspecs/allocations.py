@@ -370,6 +370,15 @@ class AssignedAddresses:
         ]
 
 
+class EarlyProbe(enum.StrEnum):
+    """The result of a probe that a link has made on the host, during its prepare."""
+
+    SILENT = "silent"
+    """No other machine has the addresses, so the attach need not probe."""
+    NO_CARRIER = "no-carrier"
+    """The link has waited in vain, so the attach probes only if it has carrier at once."""
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProbeAttempt:
     """How one attach probes, given what the agent knows about the link's addresses."""
@@ -382,6 +391,8 @@ class ProbeAttempt:
     """Whether a link that has a MAC of its own probes from that, before it takes the parameter ``mac``."""
     drawn: tuple[str, ...] = ()
     """``AssignedAddresses.drawn``."""
+    early: EarlyProbe | None = None
+    """Set if the link has probed for these addresses in the last few seconds."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -21,7 +21,7 @@ from dragoman.aio import overdue
 from dragoman.aio.tasks import Background, run_until
 from dragoman.app.components import Components
 from dragoman.kube.client.rest import KubeClient
-from dragoman.linux.abandoned_links import delete_abandoned_links
+from dragoman.linux.abandoned_links import delete_abandoned_links, end_abandoned_probes
 from dragoman.model.errors import Unavailable
 from dragoman.model.handover import State
 from dragoman.plugins import PluginSet, blocked
@@ -38,7 +38,7 @@ from dragoman.status.isolation import Isolation
 from dragoman.status.packages import watch_packages
 from dragoman.upgrade.protocol import LockRequest
 from dragoman.upgrade.takeover import Takeover
-from dragoman_hookspecs import DragomanError
+from dragoman_hookspecs import DragomanError, HostPaths
 
 NRI_SYNC_TIMEOUT = 5.0
 """Seconds that start-up waits for the runtime to list its sandboxes. Going on without the list is safe, because CDI
@@ -132,6 +132,7 @@ class Agent:
         """
         parts = self._parts
         await asyncio.to_thread(delete_abandoned_links)
+        await asyncio.to_thread(end_abandoned_probes, HostPaths(proc=parts.clients.settings.paths.proc))
         timeout = overdue.next_timeout()
         deadline = parts.clock.monotonic() + timeout
         await parts.hooks.start(timeout)

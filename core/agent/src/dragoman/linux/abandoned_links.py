@@ -1,4 +1,4 @@
-"""Deletes the host links that a killed agent has created but not tagged.
+"""Deletes the host links that a killed agent has created but not tagged, and ends its probes on the host.
 
 A plugin creates a link under a temporary *staging name*. It then renames the link and gives it a *tag*, the mark in its
 alias that names its owner. The staging name is a hash of the tag, so after a crash between those steps the plugin finds
@@ -12,7 +12,8 @@ from collections.abc import Callable
 
 from loguru import logger
 
-from dragoman_hookspecs import DeviceError
+from dragoman_hookspecs import DeviceError, HostPaths
+from dragoman_kit import pod
 from dragoman_kit.host import host_links, tags
 from dragoman_kit.netlink import LinkInfo, Netlink, step
 
@@ -35,6 +36,14 @@ def delete_abandoned_links(sleep: Callable[[float], None] = time.sleep) -> None:
             for link in _unfinished(netlink):
                 if link.index in before:
                     _delete(netlink, link)
+    except DeviceError as error:
+        logger.error("{}", error)
+
+
+def end_abandoned_probes(host: HostPaths) -> None:
+    """Take down the links that were up only for a probe. Blocks, and logs its errors."""
+    try:
+        pod.end_early_probes(host)
     except DeviceError as error:
         logger.error("{}", error)
 

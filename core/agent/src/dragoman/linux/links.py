@@ -21,7 +21,18 @@ from dragoman.linux.link_events import Removed, watch_removed_links
 from dragoman.linux.topology import read_topology
 from dragoman.model.claims.sandboxes import LinkInPod
 from dragoman.model.devices.host_links import Topology
-from dragoman_hookspecs import Attached, DeviceError, HostPaths, JsonObject, Link, Netns, Parameters, Record
+from dragoman_hookspecs import (
+    Attached,
+    DeviceError,
+    EarlyProbe,
+    HostPaths,
+    JsonObject,
+    Link,
+    Netns,
+    Parameters,
+    ProbeAttempt,
+    Record,
+)
 from dragoman_kit import netns, pod
 from dragoman_kit.host import HostView, host_addresses
 from dragoman_kit.netlink import Netlink, step, wire
@@ -30,6 +41,8 @@ from dragoman_kit.pod._links import describe
 _THREADS = 4
 _TAKEOVER_THREADS = 32
 """Probes wait for answers, and the death of another node starts many at once."""
+_PROBE_THREADS = 32
+"""For the probes during prepares. These may wait seconds for carrier, which must not delay a takeover."""
 _NS_GET_USERNS = 0xB701
 """The ioctl that returns a descriptor of the user namespace which owns a namespace (ioctl_ns(2))."""
 
@@ -47,6 +60,7 @@ class HostLinks:
         self._host = host or HostPaths()
         self._threads = DaemonThreads("links", threads)
         self._takeovers = DaemonThreads("takeovers", _TAKEOVER_THREADS)
+        self._probes = DaemonThreads("probes", _PROBE_THREADS)
         self._view = HostView()
         self._carriers = Carriers()
         self._muting_obstacle: str | None = None
@@ -63,6 +77,7 @@ class HostLinks:
         """Let the threads exit after their current calls."""
         self._threads.close()
         self._takeovers.close()
+        self._probes.close()
         self._carriers.close()
         self._view.close()
         self.held_namespaces.release_all()
@@ -142,6 +157,13 @@ class HostLinks:
     async def delete_inside(self, link: Link, namespace: Netns) -> None:
         """Delete a link that was created in a pod, if it is still there. Raises ``ForeignLink`` or ``DeviceError``."""
         await self._run(pod.delete_inside, link, namespace)
+
+    async def probe_early(
+        self, link: Link, parameters: Parameters, attempt: ProbeAttempt, gateways: Sequence[str]
+    ) -> EarlyProbe | None:
+        """Probe on a link that is on the host; None if it cannot. Raises ``AddressConflict`` or ``DeviceError``."""
+        probe = partial(pod.probe_early, link, parameters, attempt, gateways=gateways, host=self._host)
+        return await self._probes.run(probe)
 
     async def set_muted(self, namespace: Netns, interface: str, *, muted: bool) -> None:
         """Keep a pod's kernel from sending on the link of this name, or let it send again. Raises ``DeviceError``."""

@@ -29,6 +29,7 @@ After the pass:
 
 12. Another claim that holds one of the devices and is about to be freed (``holders``). The pass is then repeated.
     This wait and wait 6 share ``DEVICE_TIMEOUT``.
+13. The probes of a Network's links, their carrier, and their parent's limit on ARP (``early_probes``).
 """
 
 import asyncio
@@ -55,6 +56,8 @@ from dragoman_hookspecs import DeviceError, DragomanError
 
 DEVICE_TIMEOUT = 40.0
 """Seconds to wait for a device that is being freed. The kubelet gives up after 45 s and retries 60 to 90 s later."""
+PROBE_TIMEOUT = 25.0
+"""Seconds from the start of a prepare after which its probes are left to the attach. One may take 8 s more."""
 
 
 class AmbiguousClaim(DragomanError):
@@ -143,9 +146,12 @@ class ClaimService:
         claim = None
         call = object()
         self._preparing[call] = ref.uid
+        probe_deadline = self._context.clock.monotonic() + PROBE_TIMEOUT
         try:
             claim = await self._admit(ref)
             outcome = await self._until_prepared(ref, claim)
+            if Step(Action.PREPARE) in outcome.done and any(row.safeguards for row in outcome.rows):
+                await asyncio.shield(self._workers[ref.uid].probe_early(probe_deadline))
             devices = describe.answer(self._context, outcome.rows, outcome.files or describe.Files())
         except Exception as error:  # noqa: BLE001 - one claim must not fail the batch
             # If an unprepare has overtaken this call, no later call would clear a reported failure.

@@ -25,6 +25,7 @@ from dragoman.model.errors import ClaimNotFound, ClaimReplaced
 from dragoman.plugins.hooks import Hooks, LazyRecords, PluginMissing
 from dragoman.reconcile.address_log import AddressLog
 from dragoman.reconcile.agent_parts import AgentParts
+from dragoman.reconcile.early_probes import EarlyProbes
 from dragoman.reconcile.ports import CdiFiles, ClaimSource, EventSink, Links, NodeClaims, PodResources
 from dragoman.reconcile.reallocated import ReallocatedClaims
 from dragoman.reconcile.runtime_calls import RuntimeCalls
@@ -69,10 +70,12 @@ class EngineContext:
     """The active links that this run of the agent has had assigned, and has not attached yet. See ``muting``."""
     reallocated: ReallocatedClaims = field(init=False)
     address_log: AddressLog = field(init=False)
+    early_probes: EarlyProbes = field(init=False)
 
     def __post_init__(self) -> None:
         log = AddressLog(self.ledger, lambda row: self.users(row) if self.sandboxes.complete else None)
         object.__setattr__(self, "address_log", log)
+        object.__setattr__(self, "early_probes", EarlyProbes(self.clock))
         object.__setattr__(self, "reallocated", ReallocatedClaims(self.ledger))
 
     def kind(self, manager: str) -> Kind | None:

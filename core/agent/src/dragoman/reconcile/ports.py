@@ -13,7 +13,17 @@ from dragoman.model.claims.forwarding import MayRoute
 from dragoman.model.claims.sandboxes import LinkInPod, PodRef
 from dragoman.model.claims.status import ClaimStatus, Event, WrittenClaim
 from dragoman.model.devices.host_links import Topology
-from dragoman_hookspecs import Attached, ContainerEdits, JsonObject, Link, Netns, Parameters, Record
+from dragoman_hookspecs import (
+    Attached,
+    ContainerEdits,
+    EarlyProbe,
+    JsonObject,
+    Link,
+    Netns,
+    Parameters,
+    ProbeAttempt,
+    Record,
+)
 
 
 class ClaimSource(Protocol):
@@ -125,6 +135,11 @@ class Links(Protocol):
 
     async def delete_inside(self, link: Link, netns: Netns, /) -> None:
         """Delete a link that was created in a pod, if it is still there."""
+
+    async def probe_early(
+        self, link: Link, parameters: Parameters, attempt: ProbeAttempt, gateways: Sequence[str], /
+    ) -> EarlyProbe | None:
+        """Probe on a link that is on the host; None if it cannot. Raises ``AddressConflict``."""
 
     async def set_muted(self, netns: Netns, interface: str, /, *, muted: bool) -> None:
         """Keep a pod's kernel from sending on the link of this name, or let it send again."""

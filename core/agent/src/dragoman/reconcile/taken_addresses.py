@@ -1,16 +1,18 @@
 """Attaches a Network's link, and decides what follows if a machine on the wire has one of its addresses.
 
-The manager's probe finds that out during the attach. The link plugins have worked with the taken address by then. So
-the link is detached, its provider assigns again, and the attach starts over. The first tries are one step, because the
-runtime refuses the pod's containers if it gets its answer earlier.
+A probe finds that out, at the end of the prepare (see ``early_probes``) or else during the attach. In the second case
+the link plugins have worked with the taken address, so the link is detached first. Its provider then assigns again, and
+the attach starts over. The first tries are one step, because the runtime refuses the pod's containers if it gets its
+answer earlier.
 
 A pod that keeps its address, as it does with a fixed one, waits: its attach fails, and is retried like any other. Its
 row remembers the conflict, because a pod that probes again and again would take the address at the first miss. The
 address counts as free only after ``SILENT_PROBES`` long probes in a row, for which the link needs carrier.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
+from functools import partial
 from ipaddress import ip_interface
 from typing import Final
 
@@ -27,6 +29,8 @@ from dragoman_hookspecs import (
     ContainerEdits,
     DeviceError,
     DragomanError,
+    EarlyProbe,
+    Link,
     LinkMissing,
     ProbeAttempt,
     ProbeUnfinished,
@@ -52,6 +56,8 @@ class _Progress:
     silent_probes: int = 0
     problem: str = ""
     """Why the pod waits, as of the last probe."""
+    early_conflict: AddressConflict | None = None
+    """What the probe during the prepare has found, until the attach deals with it."""
 
 
 class TakenAddresses:
@@ -61,19 +67,34 @@ class TakenAddresses:
         self._context = context
         self._progress: dict[AllocationKey, _Progress] = {}
 
+    async def probe_early(self, row: AllocationRow, gives_up: Callable[[], bool]) -> None:
+        """Probe for a newly prepared device. If that fails, or the caller ``gives_up``, its attach does."""
+        context, ledger = self._context, self._context.ledger
+        if not (isinstance(row.target, Link) and row.addresses and _may_probe_early(row)):
+            return
+
+        progress = self._progress[row.key] = _Progress()
+        parameters = context.record(row).allocation.parameters
+        probe = partial(context.links.probe_early, row.target, parameters, _attempt(row), row.addresses.gateways)
+        try:
+            await context.early_probes.run(row, probe, gives_up)
+        except AddressConflict as conflict:
+            progress.early_conflict = conflict
+            ledger.put_allocations([replace(ledger.allocation(row.key) or row, conflicts=conflict.holders)])
+            await ledger.flush()
+        except DeviceError as error:
+            logger.bind(claim=row.claim.label, device=row.key.device).info("the attach probes again: {}", error)
+
     async def attach(self, row: AllocationRow, sandbox: Sandbox, edits: ContainerEdits, *, check_names: bool) -> None:
         """Attach a device, or continue an attach that is pending. ``edits`` are the ``writer_edits`` of a detach."""
         context, ledger = self._context, self._context.ledger
         progress = self._progress.setdefault(row.key, _Progress())
-        if row.conflicts and not ledger.attachment(row.key):
+        if row.conflicts and not progress.early_conflict and not ledger.attachment(row.key):
             row = await self._follow_source(row)
 
         while True:
             try:
-                if row.conflicts:
-                    await self._attach_after_conflict(row, sandbox, progress, check_names=check_names)
-                else:
-                    await attachment_steps.attach(context, row, sandbox, _attempt(row), check_names=check_names)
+                await self._try(row, sandbox, progress, check_names=check_names)
             except AddressConflict as conflict:
                 if not (row.safeguards and row.safeguards.probe):
                     raise
@@ -86,6 +107,21 @@ class TakenAddresses:
                 row = await self._replace(ledger.allocation(row.key) or row, sandbox, conflict, progress)
             else:
                 return
+
+    async def _try(self, row: AllocationRow, sandbox: Sandbox, progress: _Progress, *, check_names: bool) -> None:
+        """Attach a device with its present addresses. Raises ``AddressConflict``."""
+        if conflict := progress.early_conflict:
+            progress.early_conflict = None
+            raise conflict
+
+        early_probes = self._context.early_probes
+        early = early_probes.result(row)
+        if row.conflicts:
+            await self._attach_after_conflict(row, sandbox, progress, check_names=check_names)
+        else:
+            attempt = replace(_attempt(row), early=early)
+            await attachment_steps.attach(self._context, row, sandbox, attempt, check_names=check_names)
+        early_probes.attached(row, has_probed=early is not EarlyProbe.SILENT)
 
     async def _attach_after_conflict(
         self, row: AllocationRow, sandbox: Sandbox, progress: _Progress, *, check_names: bool
@@ -179,6 +215,16 @@ class TakenAddresses:
         context.ledger.put_allocations([assigned])
         await context.ledger.flush()
         return assigned
+
+
+def _may_probe_early(row: AllocationRow) -> bool:
+    """Return whether a device is to probe, and no other pod can take its addresses before its attach.
+
+    A provider sees to that. Two pods with one static address, even on two nodes, would both find it free.
+    """
+    if not (row.wants_sandbox and row.safeguards and row.safeguards.probe and row.addresses) or row.created_in_pod:
+        return False
+    return bool(row.addresses.addresses) and not (row.addresses.shared or row.parameters.get("addresses"))
 
 
 def _attempt(row: AllocationRow) -> ProbeAttempt:

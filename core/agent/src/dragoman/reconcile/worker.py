@@ -99,6 +99,20 @@ class Worker:
         self._joinable = request, task
         return task
 
+    async def probe_early(self, deadline: float) -> None:
+        """Probe for all links of a claim that has just been prepared. No probe waits for its turn past the deadline."""
+        context = self._context
+
+        def gives_up() -> bool:
+            # A queued pass may be an attach for which the runtime waits, or an unprepare.
+            is_needed = any(goal is not Goal.KEEP for goal in self.passes.values()) or context.sandboxes.users(rows)
+            return bool(is_needed) or self._pool.draining or context.clock.monotonic() >= deadline
+
+        async with self.lock:
+            rows = context.ledger.of_claim(self._uid)
+            if not gives_up() and not any(context.ledger.attachment(row.key) for row in rows):
+                await asyncio.gather(*(self._taken_addresses.probe_early(row, gives_up) for row in rows))
+
     async def _run(self, request: Request) -> Outcome:
         # A request that joins this pass while it runs is not missed: there is no await between the pass's last
         # observation and its end, so the pass either sees the request's cause or is no longer joinable.

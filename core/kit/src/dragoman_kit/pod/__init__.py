@@ -7,6 +7,7 @@
 ``delete_inside`` deletes a link that was created in the pod.
 ``drop_vlan_tags`` keeps a pod from sending into certain VLANs.
 ``mute_link`` silences a standby's link. ``probe_muted``, ``unmute_link`` and ``announce_link`` are its takeover.
+``probe_early`` probes before the move, and ``end_early_probes`` cleans up after a crash in that.
 ``conflicts_on_host`` probes for addresses that a link of the node is about to get.
 The module ``source_routing`` keeps a link's routing table in line with addresses that change later.
 """
@@ -16,6 +17,7 @@ from dragoman_kit.pod._attached import FoundLink, find_attached
 from dragoman_kit.pod._conflicts import conflicts_on_host
 from dragoman_kit.pod._created import delete_inside
 from dragoman_kit.pod._dhcp.leases import Leases
+from dragoman_kit.pod._early_probe import end_early_probes, probe_early
 from dragoman_kit.pod._link_watcher import LinkChanges, LinkWatcher
 from dragoman_kit.pod._links import find_inside, move_in, snapshot
 from dragoman_kit.pod._muting import mute_link, muting_obstacle, set_muted, unmute_link
@@ -39,6 +41,7 @@ __all__ = [
     "conflicts_on_host",
     "delete_inside",
     "drop_vlan_tags",
+    "end_early_probes",
     "find_attached",
     "find_inside",
     "move_back",
@@ -46,6 +49,7 @@ __all__ = [
     "mute_link",
     "muting_obstacle",
     "open_link",
+    "probe_early",
     "probe_muted",
     "set_muted",
     "snapshot",

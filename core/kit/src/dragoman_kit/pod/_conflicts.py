@@ -17,17 +17,16 @@ from dragoman_kit.pod._holders import Holder, HolderSearch, Interface
 _log = logging.getLogger(__name__)
 
 _ROUND_SECONDS = 0.025
-"""How long each round of requests waits. Wired hosts answer within milliseconds, and the runtime starts no other pod
-meanwhile."""
+"""How long each round of requests waits. Wired hosts answer within milliseconds, and a pod is waiting."""
 _VIRTUAL_CARRIER_SECONDS = 0.3
 """How long to wait for the carrier of a link that is not hardware, and so has no speed to negotiate."""
-_IFF_NOARP = 0x80
+IFF_NOARP = 0x80
 _RTM_GETLINK, _IFLA_LINKINFO, _ATTRIBUTES_OFFSET = 18, 18, 32
 
 
 def can_probe(link: LinkInfo) -> bool:
     """Return whether the link has neighbours to ask. A dummy link has none, nor has an ipvlan link in an l3 mode."""
-    return _neighbours.is_ethernet(link) and not link.flags & _IFF_NOARP
+    return _neighbours.is_ethernet(link) and not link.flags & IFF_NOARP
 
 
 def blocking_bridge(host: Netlink, link: LinkInfo) -> int | None:
@@ -46,6 +45,11 @@ def blocking_bridge(host: Netlink, link: LinkInfo) -> int | None:
     return bridge.index if info.get(("data", "br_stp_state")) and not info.get(("data", "br_vlan_filtering")) else None
 
 
+def carrier_timeout(link: LinkInfo, *, required: bool) -> float:
+    """Return the seconds that a link's probe waits for carrier."""
+    return _VIRTUAL_CARRIER_SECONDS if link.kind and not required else _neighbours.CARRIER_SECONDS
+
+
 def probe(
     target: Netns,
     link: LinkInfo,
@@ -55,6 +59,7 @@ def probe(
     host_link: int | None,
     required: bool,
     likely_routers: Sequence[Interface] = (),
+    waits_for_carrier: bool = True,
 ) -> None:
     """Check that no other machine uses one of the addresses, which have prefix lengths. Raises ``AddressConflict``.
 
@@ -66,15 +71,13 @@ def probe(
     refuse_node_addresses(link, addresses, host_link)
 
     sender_netns, index = (netns.own(), host_link) if host_link else (target, link.index)
+    timeout = carrier_timeout(link, required=required) if waits_for_carrier else 0
+    sender = _neighbours.wait_for_carrier(sender_netns, index, timeout)
     if required:
-        sender, seconds = _neighbours.ethernet_link(sender_netns, index), _neighbours.ROUND_SECONDS
-    else:
-        timeout = _VIRTUAL_CARRIER_SECONDS if link.kind else _neighbours.CARRIER_SECONDS
-        with_carrier = _neighbours.wait_for_carrier(sender_netns, index, timeout)
-        if with_carrier is None:
-            _log.warning("link %s has no carrier, so %s is not probed", link.name, " and ".join(addresses))
-            return
-        sender, seconds = with_carrier, _ROUND_SECONDS
+        sender = _neighbours.require_ethernet(sender)
+    elif sender is None:
+        _log.warning("link %s has no carrier, so %s is not probed", link.name, " and ".join(addresses))
+        return
 
     try:
         with _neighbours.resolver(sender_netns, sender, addresses) as resolver:
@@ -82,7 +85,7 @@ def probe(
                 resolver=resolver,
                 history=_probe_history.of(identity),
                 addresses=[ipaddress.ip_interface(address) for address in addresses],
-                round_seconds=seconds,
+                round_seconds=_neighbours.ROUND_SECONDS if required else _ROUND_SECONDS,
                 own_macs=(sender.mac, link.mac),
                 likely_routers=likely_routers,
             ).run()
@@ -148,8 +151,8 @@ def refuse_node_addresses(link: LinkInfo, addresses: Sequence[str], host_link: i
     That is ``host_link``, or the parent of a macvlan link. It never receives these probes, so it cannot answer them.
     """
     index = host_link
-    if not index and link.kind == "macvlan" and link.lower_elsewhere:
-        _, index = link.lower_elsewhere
+    if not index and link.kind == "macvlan":
+        index = link.lower_elsewhere[1] if link.lower_elsewhere else link.lower
     if not index:
         return
 

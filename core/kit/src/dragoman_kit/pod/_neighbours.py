@@ -111,7 +111,11 @@ def address_holders(
 
 def ethernet_link(target: Netns, index: int) -> LinkInfo:
     """Return a link once it has carrier. Raises ``DeviceError`` if it is not Ethernet, or ``OSError``."""
-    link = wait_for_carrier(target, index)
+    return require_ethernet(wait_for_carrier(target, index))
+
+
+def require_ethernet(link: LinkInfo | None) -> LinkInfo:
+    """Return the result of ``wait_for_carrier`` if it is an Ethernet link. Raises ``DeviceError`` or ``OSError``."""
     if link is None:
         raise OSError(errno.ENOLINK, "it has no carrier; check the cable")
     if not is_ethernet(link):
@@ -223,14 +227,15 @@ def announce_on_carrier(
 def wait_for_carrier(target: Netns, index: int, timeout: float = CARRIER_SECONDS) -> LinkInfo | None:
     """Return a link once it has carrier, or None if it is gone or has none after ``timeout`` seconds."""
     deadline = time.monotonic() + timeout
-    while time.monotonic() < deadline:
+    while True:
         # Opened for each check, because a socket would keep the namespace of a deleted pod alive.
         with netns.opened(target) as handle, Netlink.inside(handle) as netlink:
             link = netlink.link_at(index)
         if link is None or link.carrier:
             return link
+        if time.monotonic() >= deadline:
+            return None
         time.sleep(_POLL_SECONDS)
-    return None
 
 
 @contextlib.contextmanager

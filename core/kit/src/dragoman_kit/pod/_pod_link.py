@@ -20,6 +20,7 @@ from pathlib import Path
 
 from dragoman_hookspecs import (
     DeviceError,
+    EarlyProbe,
     JsonObject,
     Netns,
     Parameters,
@@ -271,6 +272,8 @@ class PodLink:
 
     def _probe(self) -> None:
         addresses, attempt = self.parameters.addresses, self.safeguards.attempt or ProbeAttempt()
+        if self._has_probed_early():
+            return
         with step(f"detect address conflicts on link {self.link.name}"):
             if not self.safeguards.probe:
                 _neighbours.probe(self.target, self.link.index, addresses, host_link=self.probe_on)
@@ -283,15 +286,19 @@ class PodLink:
                 host_link=self.probe_on,
                 required=self.parameters.detect_conflicts or attempt.is_long,
                 likely_routers=_conflicts.unnamed_routers(attempt.drawn, self.gateways),
+                waits_for_carrier=attempt.early is not EarlyProbe.NO_CARRIER,
             )
         if not attempt.is_last:
             raise ProbeUnfinished(f"nobody has answered the probe of link {self.link.name}")
+
+    def _has_probed_early(self) -> bool:
+        return self.safeguards.attempt is not None and self.safeguards.attempt.early is EarlyProbe.SILENT
 
     def _hides_mac(self) -> bool:
         """Return whether the link probes before it takes its MAC, so that a holder of that MAC can answer it."""
         attempt = self.safeguards.attempt
         can_hide = self.link.kind in ("macvlan", "veth") and self.parameters.mac is not None
-        return bool(attempt and attempt.hides_mac) and can_hide and self._probes()
+        return bool(attempt and attempt.hides_mac) and can_hide and self._probes() and not self._has_probed_early()
 
     @contextlib.contextmanager
     def _taking_mac_afterwards(self) -> Iterator[None]:
@@ -487,7 +494,9 @@ class PodLink:
         ips = [entry["local"] for entry in addresses if notify[entry["family"]] != "0"]
         router = self.parameters.forwarding or ipv6.get("forwarding", "0") != "0"
         delay = _probe_history.of(self.snapshot["identity"]).delay_for(sum(":" not in ip for ip in ips))
-        if was_probed and not delay and (self.netlink.link_at(self.link.index) or self.link).carrier:
+        # A bridge's port drops frames just after a change of carrier.
+        is_settled = not (self.link.kind == "veth" and self._has_probed_early())
+        if was_probed and is_settled and not delay and (self.netlink.link_at(self.link.index) or self.link).carrier:
             with contextlib.suppress(PermissionError):  # An agent without CAP_NET_RAW has logged that it cannot probe.
                 _neighbours.announce(self.target, self.link, ips, router=router)
         elif ips:
