@@ -47,7 +47,7 @@ def other_machine(site):
 
 
 def stable_address_on_deleted_node(site):
-    site.network()
+    site.network(stable=True)
     site.waiter += "-0"
     site.create(site.waiter, labels={"statefulset.kubernetes.io/pod-name": site.waiter})
     site.node.until(lambda: site.address_of(site.waiter))
@@ -58,15 +58,13 @@ def stable_address_on_deleted_node(site):
 
 
 def requested_address_on_deleted_node(site):
-    site.wanted = f"{site.subnet}.240"
-    site.network()
+    site.allow_requests()
     site.leave_block_on_remote_node()
     site.create(site.waiter, requested=site.wanted)
 
 
 def requested_address_in_use(site):
-    site.wanted = f"{site.subnet}.240"
-    site.network()
+    site.allow_requests()
     site.start(site.holder, requested=site.wanted)
     site.create(site.waiter, requested=site.wanted)
 

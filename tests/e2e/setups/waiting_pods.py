@@ -87,6 +87,10 @@ class Site:
     def fix(self, app="new", namespace="default", **changes):
         self.network(fixed=[{"namespace": namespace, "podLabels": {"app": app}, "addresses": [self.wanted]}], **changes)
 
+    def allow_requests(self):
+        self.wanted = f"{self.subnet}.240"
+        self.network(allowed={"requestedAddresses": {"within": [f"{self.subnet}.0/24"]}})
+
     def create(self, name, app="new", *, namespace="default", revision="", also=None, requested=None, **container):
         labels = {"app": app} | container.pop("labels", {})
         pod = objects.pod(name)
