@@ -120,6 +120,24 @@ def test_a_network_is_ready_if_one_group_is_and_names_the_others():
     assert found == ("Ready", "where rack is x: none of its nodes has eht2; did you mean eth2?")
 
 
+@pytest.mark.parametrize(
+    ("rack", "message"),
+    [
+        ("y", "it has no node where rack is x, so the parent eth2 is unused"),
+        ("x", "it has no node where rack is not x, so the parent eth1 is unused"),
+    ],
+)
+def test_a_parent_without_nodes_is_named_as_unused(rack, message):
+    spec = {"type": "macvlan", "parent": "eth1", "groupBy": "rack", "groups": [{"values": ["x"], "parent": "eth2"}]}
+    own, of_group = translate({"metadata": {"name": "lan"}, "spec": spec}, "d").links
+    used, unused = (of_group, own) if rack == "x" else (own, of_group)
+    nodes = reports(["eth1", "eth2"]), {"a": {"rack": rack}}
+
+    found = _status.verdict([diagnosed(used, [offer()], *nodes), diagnosed(unused, [], *nodes)])
+
+    assert found == ("Ready", message)
+
+
 def test_the_transition_time_changes_only_with_the_condition():
     body = {"metadata": {"generation": 1}}
     body["status"] = _status.status(body, _status.Verdict("NotOffered"), {}, "first")

@@ -95,6 +95,11 @@ class _Message:
         if absence.nodes and not self._names_left:
             self.unnamed += len(absence.nodes)
             return
+        if absence.lack is Lack.NO_NODE and link.nodes:
+            consequence = f", so the parent {link.spec.parent} is unused" if link.spec.parent else ""
+            self.parts.append(f"it has no node {link.where}{consequence}")
+            return
+
         absence = in_own_words(link, absence)
         self.parts.append(start + absence.summary(_needs.of_link(link).words, self._names_left))
         if with_advice:
