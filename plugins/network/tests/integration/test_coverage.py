@@ -70,3 +70,19 @@ async def test_only_a_ready_node_that_has_offered_the_network_is_lost_also_after
 
         world.api.delete("networks", "lan")
         await world.until(lambda: not metrics(world))
+
+
+async def test_an_unreachable_node_is_not_counted_and_the_network_stays_ready(world):
+    add_node(world, "a", ["eth1"], wired="yes")
+    async with world.controller():
+        await world.settle(WIRED)
+        publish(world, "a")
+        await world.until(lambda: status(world).get("nodesShown") == "1/1")
+        ready = world.ready()
+
+        set_ready(world, "a", "Unknown")
+        await world.until(lambda: status(world)["nodesShown"] == "0/1")
+        assert world.ready() == ready
+
+        set_ready(world, "a", "True")
+        await world.until(lambda: status(world)["nodesShown"] == "1/1")

@@ -57,6 +57,14 @@ def test_the_nodes_are_those_of_the_version_in_force_and_unread_kinds_are_not_ca
         assert view["pods"]["summary"].startswith("unknown")
 
 
+def test_an_unreachable_node_does_not_offer_the_network():
+    node = named("v1", "Node", "a", status={"conditions": [{"type": "Ready", "status": "Unknown"}]})
+    result = CliRunner().invoke(main, ["explain", "dnet/lan", "-o", "json", "-f", "-"], json.dumps([*cluster(), node]))
+    nodes = json.loads(result.stdout)["nodes"]
+    assert nodes["summary"].startswith("0/2")
+    assert "unreachable" in nodes["items"][0]["cause"]
+
+
 def test_a_wrong_name_is_refused():
     assert "did you mean lan?" in explained("network", "lna").output
     assert explained("network").exit_code == 2
