@@ -7,9 +7,10 @@ from click.testing import CliRunner
 from hypothesis import given
 from hypothesis import strategies as st
 
-from dragoman_addresses import _fixed_checks, _fixed_explainer
 from dragoman_addresses._command import command
 from dragoman_addresses._explainer import explain_holders
+from dragoman_addresses._fixed_commands import checks, explainer
+from dragoman_addresses._pod_links import Sources
 from dragoman_addresses._preview import preview
 from dragoman_addresses.spec import read_pool, read_pools
 from dragoman_hookspecs import Cause, ExplainSubject, InvalidConfig, PreviewChange
@@ -118,11 +119,11 @@ def rolling(**values):
     ],
 )
 def test_a_rollout_is_named_if_it_could_never_finish(last, body, words):
-    sources = _fixed_checks.Sources()
+    sources = Sources()
     sources.add([LAN_CLASS])
     pool = read_pool(lan(HUB | {"addresses": [f"192.0.2.50-192.0.2.{last}"]}))
 
-    messages = [fault.message for fault in _fixed_checks.stalls(body, sources, {"lan": pool})]
+    messages = [fault.message for fault in checks.stalls(body, sources, {"lan": pool})]
     assert [words in message for message in messages] == ([True] if words else [])
 
 
@@ -162,28 +163,28 @@ APART["spec"]["template"]["spec"]["affinity"] = {
     ],
 )
 def test_a_workload_is_named_only_if_its_further_pods_cannot_stand_by(pool, objects, body, words):
-    sources = _fixed_checks.Sources()
+    sources = Sources()
     sources.add(objects)
-    messages = [fault.message for fault in _fixed_checks.stalls(body, sources, {"lan": read_pool(pool)})]
+    messages = [fault.message for fault in checks.stalls(body, sources, {"lan": read_pool(pool)})]
     assert [all(word in message for word in words) for message in messages] == [True] * bool(words), messages
 
 
 def test_a_pod_with_fixed_addresses_on_two_links_cannot_stand_by():
-    sources = _fixed_checks.Sources()
+    sources = Sources()
     sources.add([lan_class(), lan_class("wan")])
     wan = address_pool("wan", "198.51.100.0/24", fixed=[HUB | {"addresses": ["198.51.100.50"]}])
     pools = {"lan": read_pool(lan(HUB)), "wan": read_pool(wan)}
-    faults = _fixed_checks.stalls(workload(networks=pools), sources, pools)
+    faults = checks.stalls(workload(networks=pools), sources, pools)
     assert ["several links" in fault.message for fault in faults] == [True, True]
 
 
 @pytest.mark.parametrize(("start", "replicas", "pods"), [(0, 3, []), (1, 1, []), (1, 2, ["db-2"]), (5, 1, ["db-5"])])
 def test_a_replica_is_named_if_the_first_ordinal_puts_it_beyond_the_list(start, replicas, pods):
-    sources = _fixed_checks.Sources()
+    sources = Sources()
     sources.add([LAN_CLASS])
     body = workload("StatefulSet", replicas=replicas, ordinals={"start": start}) | {"metadata": {"name": "db"}}
 
-    warnings = _fixed_checks.stalls(body, sources, {"lan": read_pool(lan(DB))})
+    warnings = checks.stalls(body, sources, {"lan": read_pool(lan(DB))})
     assert [warning.message.split()[1] for warning in warnings] == pods
 
 
@@ -191,7 +192,7 @@ def test_an_item_that_no_pod_can_match_gets_a_warning():
     narrower = HUB | {"podLabels": {"app": "hub", "role": "main"}, "addresses": ["192.0.2.60"]}
 
     def paths(*items):
-        return [fault.path for fault in _fixed_checks.unreachable_items(read_pool(lan(*items, namespaces=["default"])))]
+        return [fault.path for fault in checks.unreachable_items(read_pool(lan(*items, namespaces=["default"])))]
 
     assert paths(HUB, narrower, DB) == ["spec.fixed[1]", "spec.fixed[2].namespace"]
     assert paths(narrower, HUB) == []
@@ -219,7 +220,7 @@ def test_an_item_for_each_ip_family_is_merged(items, slots, mac):
 
     assert [(str(slot), slot.mac) for slot in pool.fixed[0].slots] == [(slot, mac) for slot in slots]
     assert len(pool.fixed) == len(items) - 1
-    assert not list(_fixed_checks.unreachable_items(pool))
+    assert not list(checks.unreachable_items(pool))
 
 
 @pytest.mark.parametrize(
@@ -233,7 +234,7 @@ def test_an_item_for_each_ip_family_is_merged(items, slots, mac):
     ],
 )
 def test_an_item_with_the_same_pods_that_is_not_merged_gets_a_warning(further, words):
-    (warning,) = _fixed_checks.unreachable_items(read_pool(lan(HUB, *further)))
+    (warning,) = checks.unreachable_items(read_pool(lan(HUB, *further)))
     assert (warning.path, words in warning.message) == (f"spec.fixed[{len(further)}]", True), warning
 
 
@@ -261,7 +262,7 @@ def explained(own, *others, labels=HUB["podLabels"], stuck=False):
     subject = {"kind": "Pod", "metadata": metadata, "spec": {"nodeName": "a"}}
     objects = Objects(lan(HUB), own, *others)
     request = ExplainSubject(subject=subject, claims=[own], driver="net.dragoman.dev", objects=objects, stuck=stuck)
-    (answer,) = (*explain_holders(request), *_fixed_explainer.explain(request))
+    (answer,) = (*explain_holders(request), *explainer.explain(request))
     return answer.text
 
 
@@ -314,7 +315,7 @@ def causes(subject, own, *others, stuck=False):
         stuck=stuck,
         workload="Deployment hub",
     )
-    answers = (*explain_holders(request), *_fixed_explainer.explain(request))
+    answers = (*explain_holders(request), *explainer.explain(request))
     return [f"{each.text}; {each.advice}" for each in answers if isinstance(each, Cause)]
 
 
@@ -380,7 +381,7 @@ def test_explain_shows_a_holder_its_standbys(role):
     own = has_hub("old", role)
     objects = Objects(lan(HUB), own, has_hub("new", "standby", node="a"))
     request = ExplainSubject(subject=deployed("old", "v1"), claims=[own], driver="net.dragoman.dev", objects=objects)
-    assert "on standby: new on node a" in next(_fixed_explainer.explain(request)).text
+    assert "on standby: new on node a" in next(explainer.explain(request)).text
 
 
 def test_the_list_of_addresses_has_the_fixed_ones_that_no_pod_has():

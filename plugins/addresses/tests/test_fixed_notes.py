@@ -6,7 +6,7 @@ import pytest
 from click.testing import CliRunner
 
 from dragoman.cli.main import main
-from dragoman_addresses import _fixed_status
+from dragoman_addresses._fixed_commands import status as fixed_status
 from dragoman_hookspecs import ExplainStatus
 from dragoman_kit.pools.fixed import EXEMPT_LABEL
 from tests.objects.addresses import address_pool, claim, with_role
@@ -49,7 +49,7 @@ def reservation(created, use=None, **holder):
 def status(bodies, items=(HUB,), **options):
     objects = Objects([address_pool("lan", RANGE, "2001:db8::/64", fixed=list(items)), *bodies])
     request = ExplainStatus(objects=objects, driver="net.dragoman.dev", **options)
-    return [f"{note.text}; {note.advice}" for note in _fixed_status.notes(request)], objects.listed
+    return [f"{note.text}; {note.advice}" for note in fixed_status.notes(request)], objects.listed
 
 
 STATUS_CASES = {

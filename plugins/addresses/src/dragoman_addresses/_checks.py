@@ -12,7 +12,8 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from ipaddress import ip_interface
 
-from dragoman_addresses import _fixed_checks, _static
+from dragoman_addresses import _static
+from dragoman_addresses._fixed_commands import checks as fixed_checks
 from dragoman_addresses.settings import pool_name_error
 from dragoman_addresses.spec import Pool, RefusedPool, StoredPool, compare_pools, read_pool
 from dragoman_hookspecs import (
@@ -44,7 +45,7 @@ def register(request: RegisterChecks) -> None:
     request.add(kinds.ADDRESS_POOLS.api_version, kinds.ADDRESS_POOLS.kind, input_pools.check)
     request.add_addresses("pool", input_pools.preview)
     request.add_static_addresses(input_pools.check_static)
-    _fixed_checks.register(request, input_pools.only_versions)
+    fixed_checks.register(request, input_pools.only_versions)
     request.add_references(_pool_references)
     request.add_references(_served_namespaces)
 
@@ -159,7 +160,7 @@ def check_pools(objects: Sequence[JsonObject]) -> list[list[Fault]]:
             advice = "If these pools are for different clusters, run the check once for each cluster"
             faults[index].append(Fault("spec.ranges", f"{result.message}. {advice}"))
         else:
-            faults[index] += (*_warnings(result), *_fixed_checks.unreachable_items(result))
+            faults[index] += (*_warnings(result), *fixed_checks.unreachable_items(result))
     return faults
 
 

@@ -19,15 +19,9 @@ from dragoman_hookspecs import (
 )
 from dragoman_kit.commands import options
 from dragoman_kit.pools import ipset
-lazy from dragoman_addresses import (
-    _bundle,
-    _checks,
-    _explainer,
-    _fixed_explainer,
-    _fixed_status,
-    _listing,
-    _missing_pools,
-)
+lazy from dragoman_addresses import _bundle, _checks, _explainer, _listing, _missing_pools
+lazy from dragoman_addresses._fixed_commands import explainer as fixed_explainer
+lazy from dragoman_addresses._fixed_commands import status as fixed_status
 
 
 class AddressCommands:
@@ -56,12 +50,12 @@ class AddressCommands:
         """Register the searches for duplicates, for the holder of a wanted address, and for missing pools."""
         request.add(_explainer.explain_duplicates)
         request.add(_explainer.explain_holders)
-        request.add(_fixed_explainer.explain)
+        request.add(fixed_explainer.explain)
         request.add(_explainer.explain_pool_names)
         request.add_status(_explainer.explain_status)
         request.add_status(_explainer.explain_waiting)
         request.add_status(_missing_pools.explain_missing_pools)
-        request.add_status(_fixed_status.notes)
+        request.add_status(fixed_status.notes)
 
 
 def command(connect: Connect) -> click.Command:

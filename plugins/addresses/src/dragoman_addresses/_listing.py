@@ -1,9 +1,7 @@
 """Builds the output of ``dragoman addresses``: a row for each holder of each address, from a cluster or from files.
 
-A *usage* is one address of one device. An address is *held* if a claim's status reports it, and *kept* if only an
-AddressReservation has it, for a pod that may be recreated. A pool's *fixed* addresses are listed without a pod too,
-also if only standbys have them. ``ipset`` represents addresses as integers that also encode
-the name of their pool's network, and ``on_network(address, "")`` is the bare IP address.
+An address is *held* if a claim's status reports it, and *kept* if only an AddressReservation has it, for a pod that may
+be recreated. A pool's fixed addresses are listed without a pod too, also if only standbys have them.
 """
 
 import itertools
@@ -263,7 +261,7 @@ def _note(query: Query, pools: Iterable[Pool]) -> str:
 
 def _role(pool: Pool, address: int) -> str:
     """Return what an address is to a pool, as the end of a sentence, or "" if it is in none of its subnets."""
-    owner = pool.origin or pool.title
+    owner = pool.object_title
     if pool.assigns(address):
         return f"belongs to {owner}"
     if address in pool.fixed_addresses:

@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 
-from dragoman_addresses.pool._standby_rules import pod_obstacle
+from dragoman_addresses.pool import _standby_rules
 from dragoman_hookspecs import JsonObject, ObjectReader, values
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import once_per_reader
@@ -79,13 +79,13 @@ class Sources:
 
         # A Network may set the driver in its manager's settings, which its class does not show.
         network = self._specs.get((kinds.NETWORKS.kind, "", class_name))
-        obstacle = ""
         if "vfio-pci" in (parameters.get("driver"), text_at(network, "entry", "driver")):
             obstacle = "a device under vfio cannot be muted"
         elif values.BOOLEAN.normalise(parameters.get("dhcp")) is True:
             obstacle = "a link with DHCP cannot be muted"
-        elif key := next((key for key in ("mac", "requestedAddresses") if parameters.get(key)), ""):
-            obstacle = f"its link has the parameter {key}"
+        else:
+            has_mac, requests_addresses = bool(parameters.get("mac")), bool(parameters.get("requestedAddresses"))
+            obstacle = _standby_rules.parameter_obstacle(has_mac=has_mac, requests_addresses=requests_addresses)
 
         selectors = (text_at(selector, "cel", "expression") for selector in objects_at(device_class, "selectors"))
         return PodLink(text_at(parameters, "addressFrom", "pool"), obstacle, any(map(_IPVLAN.search, selectors)))
@@ -96,9 +96,8 @@ def read_sources(objects: ObjectReader, namespace: str) -> Sources:
     """Return the sources for the pods of one namespace."""
     sources = Sources()
     for kind in KINDS:
-        sources.add(
-            {"kind": kind.kind} | body for body in objects.list(kind, namespace if kind.namespaced else "") or ()
-        )
+        bodies = objects.list(kind, namespace if kind.namespaced else "") or ()
+        sources.add({"kind": kind.kind} | body for body in bodies)
     return sources
 
 
@@ -108,5 +107,5 @@ def standby_obstacle(pod: JsonObject, link: PodLink, items: Mapping[str, FixedIt
     ``items`` has the item that the pod matches in each of its pools.
     """
     if len(items) > 1:
-        return "it has fixed addresses on several links"
-    return pod_obstacle(pod, items[link.pool].slots[0]) or link.obstacle
+        return _standby_rules.SEVERAL_LINKS
+    return _standby_rules.pod_obstacle(pod, items[link.pool].slots[0]) or link.obstacle

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 
-from dragoman_addresses import _fixed_preview
+from dragoman_addresses._fixed_commands import preview as fixed_preview
 from dragoman_addresses.spec import Pool, RefusedPool, StoredPool, compare_pools
 from dragoman_hookspecs import Consequence, PreviewChange
 from dragoman_kit.annotations import PoolAnnotations
@@ -38,7 +38,7 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
                 yield Consequence(text=f"new pods of {title} could not start: {pool.message}")
         elif isinstance(pool, Pool):
             old = before.get(name)
-            texts = _fixed_preview.consequences(old if isinstance(old, Pool) else None, pool, request.objects_after)
+            texts = fixed_preview.consequences(old if isinstance(old, Pool) else None, pool, request.objects_after)
             yield from (Consequence(text=text) for text in texts)
 
     after = {stored.name: stored.pool for stored in stored_after}
@@ -57,7 +57,7 @@ def _widenings(old: Pool, new: Pool) -> Iterator[str]:
             is_around = wide.network.start <= narrow.start and narrow.stop <= wide.network.stop
             if is_around and wide.usable - IpSet([narrow]):
                 yield (
-                    f"{new.origin or new.title} widens {ipset.cidr(narrow)} to {ipset.cidr(wide.network)}; running "
+                    f"{new.object_title} widens {ipset.cidr(narrow)} to {ipset.cidr(wide.network)}; running "
                     "pods keep the old prefix, which cuts them off from new pods in the added part; exclude that part "
                     "until you have recreated them"
                 )

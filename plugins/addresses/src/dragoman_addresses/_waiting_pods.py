@@ -10,11 +10,11 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from dragoman_addresses._down_nodes import node_states
+from dragoman_addresses._lookups import node_states, readable_scope, usages_in
 from dragoman_addresses._pod_links import PodLink, read_sources, standby_obstacle
-from dragoman_addresses.claims import Usage, named_pools, usages
+from dragoman_addresses.claims import Usage, named_pools
 from dragoman_addresses.pool import _fixed, _jobs
-from dragoman_addresses.pool._diagnosis import Diagnosis, State, Wait
+from dragoman_addresses.pool._diagnosis import Diagnosis, Wait, WaitState
 from dragoman_addresses.pool._identity import machine_instance
 from dragoman_addresses.pool._pods import has_ended
 from dragoman_addresses.pool._reservations import (
@@ -26,11 +26,11 @@ from dragoman_addresses.pool._reservations import (
     Owner,
     Reservation,
 )
-from dragoman_addresses.pool._standby_rules import is_of_deployment
+from dragoman_addresses.pool._workloads import deployment_of
 from dragoman_addresses.pool.blocks import ADDRESS_BLOCKS, network_of, whole_segments
-from dragoman_addresses.spec import Pool, StoredPool
+from dragoman_addresses.spec import Pool, valid_pool
 from dragoman_hookspecs import Cause, ExplainSubject, JsonObject, ObjectReader
-from dragoman_kit.commands.kinds import ADDRESS_POOLS, PODS, RESOURCE_CLAIMS
+from dragoman_kit.commands.kinds import ADDRESS_POOLS, PODS
 from dragoman_kit.commands.reader import once_per_reader
 from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.nodes import NODE_DOWN, NodeState
@@ -44,9 +44,8 @@ class CommandView:
 
     request: ExplainSubject
 
-    def of_slots(self, pool: Pool, namespace: str, slots: Sequence[Slot]) -> _fixed.Stored:
-        blanks = {slot: _fixed.blank_of(self.request.driver, pool, namespace, slot) for slot in slots}
-        return {slot: self.reservation(blank.name) or blank for slot, blank in blanks.items()}
+    def of_slots(self, pool: Pool, namespace: str, slots: Sequence[Slot]) -> dict[Slot, Reservation]:
+        return _fixed.by_slot(self.reservation, self.request.driver, pool, namespace, slots)
 
     def reservation(self, name: str) -> Reservation | None:
         return _reservations_by_name(self.request.objects).get(name)
@@ -57,8 +56,8 @@ class CommandView:
 
     def usage(self, address: int, node: str) -> Usage | None:
         objects = self.request.objects
-        namespace = "" if objects.list(RESOURCE_CLAIMS) else self.request.subject["metadata"]["namespace"]
-        found = (usage for usage in _usages(objects, namespace).get(address, ()) if node in ("", usage.node))
+        by_address = _holders_by_address(objects, readable_scope(self.request, objects))
+        found = (usage for usage in by_address.get(address, ()) if node in ("", usage.node))
         return min(found, key=lambda usage: not usage.live, default=None)
 
     def node(self, name: str) -> NodeState | None:
@@ -68,7 +67,7 @@ class CommandView:
         return nodes.get(name, None if is_complete else NodeState(name=name))
 
     def pod(self, namespace: str, name: str) -> JsonObject | None:
-        if not (pods := pods_by_name(self.request.objects, namespace)):
+        if not (pods := _pods_by_name(self.request.objects, namespace)):
             return {}
         return None if name not in pods or has_ended(pods[name]) else pods[name]
 
@@ -77,7 +76,7 @@ class CommandView:
 
 
 @once_per_reader
-def pods_by_name(objects: ObjectReader, namespace: str) -> dict[str, JsonObject]:
+def _pods_by_name(objects: ObjectReader, namespace: str) -> dict[str, JsonObject]:
     """Return the pods of a namespace, or none if they cannot be listed."""
     return {pod["metadata"]["name"]: pod for pod in objects.list(PODS, namespace) or ()}
 
@@ -98,12 +97,11 @@ def _blocks(objects: ObjectReader) -> dict[int, list[JsonObject]]:
 
 
 @once_per_reader
-def _usages(objects: ObjectReader, namespace: str) -> dict[int, list[Usage]]:
+def _holders_by_address(objects: ObjectReader, namespace: str) -> dict[int, list[Usage]]:
     by_address = defaultdict(list)
-    for claim in objects.list(RESOURCE_CLAIMS, namespace) or ():
-        for usage in usages(claim):
-            if usage.pool and not usage.standby:
-                by_address[usage.address].append(usage)
+    for usage in usages_in(objects, namespace):
+        if usage.pool and not usage.standby:
+            by_address[usage.address].append(usage)
     return by_address
 
 
@@ -114,9 +112,7 @@ def _pool_bodies(objects: ObjectReader) -> dict[str, JsonObject]:
 
 @once_per_reader
 def _pool(objects: ObjectReader, name: str) -> Pool | None:
-    body = _pool_bodies(objects).get(name)
-    pool = StoredPool.of(body).pool if body else None
-    return pool if isinstance(pool, Pool) else None
+    return valid_pool(_pool_bodies(objects).get(name))
 
 
 def diagnosis(request: ExplainSubject) -> Diagnosis:
@@ -126,7 +122,7 @@ def diagnosis(request: ExplainSubject) -> Diagnosis:
 
 def as_cause(wait: Wait) -> Cause:
     """Return a wait as ``dragoman explain`` shows it."""
-    return Cause(text=wait.text, advice=wait.advice, reason=NODE_DOWN if wait.state is State.NODE_DOWN else "")
+    return Cause(text=wait.text, advice=wait.advice, reason=NODE_DOWN if wait.state is WaitState.NODE_DOWN else "")
 
 
 def awaited(request: ExplainSubject, parameters: JsonObject) -> Wait | None:
@@ -136,17 +132,17 @@ def awaited(request: ExplainSubject, parameters: JsonObject) -> Wait | None:
     """
     if (pool := _pool(request.objects, text_at(parameters, "addressFrom", "pool"))) is None:
         return None
-    if not (pool.fixed or pool.stable or _is_exhausted(request, pool) or _is_particular(request, parameters)):
+    if not (pool.fixed or pool.stable or _is_exhausted(request, pool) or _needs_certain_address(request, parameters)):
         return None
     request = replace(request, subject=_whole_pod(request))
     # Nodes return their unused addresses on request, so a block alone is no cause.
-    return next((wait for wait in _waits(request, parameters, pool) if wait and wait.state is not State.IN_BLOCK), None)
+    causes = (wait for wait in _waits(request, parameters, pool) if wait and wait.state is not WaitState.IN_BLOCK)
+    return next(causes, None)
 
 
-def _is_particular(request: ExplainSubject, parameters: JsonObject) -> bool:
-    return bool(
-        parameters.get("requestedAddresses") or parameters.get("ipamClaim") or machine_instance(request.subject)
-    )
+def _needs_certain_address(request: ExplainSubject, parameters: JsonObject) -> bool:
+    is_in_parameters = parameters.get("requestedAddresses") or parameters.get("ipamClaim")
+    return bool(is_in_parameters or machine_instance(request.subject))
 
 
 def _waits(request: ExplainSubject, parameters: JsonObject, pool: Pool) -> Iterator[Wait | None]:
@@ -161,7 +157,7 @@ def _waits(request: ExplainSubject, parameters: JsonObject, pool: Pool) -> Itera
         wait = of_pod.of_stable(reservation)
         # The target of a migration shares the addresses of its source.
         may_share = len(reservation.holders) == 1 and reservation.holders[0].instance
-        yield None if wait and may_share and wait.state is State.IN_USE else wait
+        yield None if wait and may_share and wait.state is WaitState.IN_USE else wait
     for address, text in requested.items():
         if all(address not in reservation.addresses for reservation in own):
             yield of_pod.of_address(address, f"the requested address {text}")
@@ -173,10 +169,10 @@ def _waits(request: ExplainSubject, parameters: JsonObject, pool: Pool) -> Itera
 def _of_fixed(request: ExplainSubject, pool: Pool, slots: Sequence[Slot]) -> Wait | None:
     obstacle = _obstacle(request, pool, slots[0]) if len(slots) == 1 else ""
     wait = diagnosis(request).of_fixed(pool, slots, obstacle)
-    if wait is None or wait.state < State.IN_USE:
+    if wait is None or wait.state < WaitState.IN_USE:
         return wait
     item = _fixed.item_of(pool, request.subject)
-    is_update = wait.state is State.OLD_POD and is_of_deployment(request.subject)
+    is_update = wait.state is WaitState.OLD_POD and deployment_of(request.subject)
     if item and item.allows_standby and not obstacle and (pool.failover_seconds or is_update):
         return None  # It waits for something else, or its node says why it cannot stand by.
     return wait
@@ -208,14 +204,14 @@ def _whole_pod(request: ExplainSubject) -> JsonObject:
     metadata = request.subject["metadata"]
     if "spec" in request.subject:
         return request.subject
-    return pods_by_name(request.objects, metadata["namespace"]).get(metadata["name"], request.subject)
+    return _pods_by_name(request.objects, metadata["namespace"]).get(metadata["name"], request.subject)
 
 
 def _is_exhausted(request: ExplainSubject, pool: Pool) -> bool:
     """Return whether a pool has nothing left to give.
 
-    That is also so if no address is *unclaimed*, which means outside all nodes' blocks. Running nodes then return their
-    free addresses, so those that stay in blocks are in use or on a node that is down.
+    That is also so if all addresses are in nodes' blocks. Running nodes then return their free addresses, so those
+    that stay in blocks are in use or on a node that is down.
     """
     status = object_at(_pool_bodies(request.objects)[pool.name], "status")
     return status.get("free") == 0 or status.get("unclaimed") == 0
@@ -227,10 +223,9 @@ def _reservations(request: ExplainSubject, parameters: JsonObject, pool: Pool) -
     may_have_reservation = bool(ipam_claim or pool.stable or machine_instance(request.subject))
     if not may_have_reservation:
         return
+    place = pool.name, request.subject["metadata"]["namespace"]
     for reservation in _reservations_by_name(request.objects).values():
-        is_candidate = (
-            reservation.pool == pool.name and reservation.namespace == request.subject["metadata"]["namespace"]
-        )
+        is_candidate = (reservation.pool, reservation.namespace) == place
         if is_candidate and _belongs_to_subject(reservation.owner, request, ipam_claim):
             yield reservation
 
@@ -253,7 +248,7 @@ def _nodes_with(objects: ObjectReader, pool: Pool) -> Iterator[tuple[str, JsonOb
     Blocks also show the unused addresses of a node, but a dump may have only claims.
     """
     if not (segments := _blocks(objects)):
-        in_use = (usage for found in _usages(objects, "").values() for usage in found)
+        in_use = (usage for found in _holders_by_address(objects, "").values() for usage in found)
         yield from ((usage.node, None) for usage in in_use if pool.assigns(usage.address))
     for block in (block for blocks in segments.values() for block in blocks):
         node = text_at(block, "spec", "nodeName")

@@ -3,7 +3,7 @@
 ``read_pool`` reads one object. ``compare_pools`` then refuses the pools that overlap an older one.
 
 A pool may name its layer 2 *network*, so that separate networks can use the same IP addresses. An address is an
-integer, its *number*, which encodes both the IP address and that name (see ``ipset``). A subnet is a ``range`` of them.
+integer that encodes both the IP address and that name (see ``ipset``). A subnet is a ``range`` of such integers.
 """
 
 import contextlib
@@ -103,6 +103,11 @@ class Pool:
     def title(self) -> str:
         """What messages call it. A generated pool is named by its ``origin``, which is what the user wrote."""
         return f"the address range of {self.origin}" if self.origin else f"AddressPool {self.name}"
+
+    @property
+    def object_title(self) -> str:
+        """What messages call the object that the user edits: the ``origin``, or else the AddressPool."""
+        return self.origin or self.title
 
     @property
     def refusal(self) -> RefusedPool | None:
@@ -222,6 +227,12 @@ class StoredPool:
         accepted = bool((body.get("status") or {}).get("size"))
         age = (body["metadata"].get("creationTimestamp", ""), not accepted)
         return cls(body["metadata"]["name"], age, pool, of_network=bool(PoolAnnotations(body).network))
+
+
+def valid_pool(body: JsonObject | None) -> Pool | None:
+    """Parse one AddressPool object. Returns None if it is missing or invalid."""
+    pool = StoredPool.of(body).pool if body else None
+    return pool if isinstance(pool, Pool) else None
 
 
 def read_pools(objects: Iterable[JsonObject]) -> dict[str, Pool | RefusedPool]:

@@ -2,9 +2,9 @@
 
 import pytest
 
-from dragoman_addresses.pool._jobs import Workload, workload_of
 from dragoman_addresses.pool._matching import LAST_USE
 from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
+from dragoman_addresses.pool._workloads import Workload, workload_of
 from dragoman_hookspecs import DeviceError
 
 from .fixed import LAN, create, end, host, item, schedule, start

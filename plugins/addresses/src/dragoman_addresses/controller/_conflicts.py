@@ -72,12 +72,10 @@ class Duplicate:
 
         The standby was unmuted only after its probe had shown that the other pod no longer answers.
         """
-        if isinstance(self.other, str) or (self.usage.pool, self.usage.address) != (
-            self.other.pool,
-            self.other.address,
-        ):
+        usage, other = self.usage, self.other
+        if isinstance(other, str) or (usage.pool, usage.address) != (other.pool, other.address):
             return False
-        pairs = itertools.permutations((self.usage, self.other))
+        pairs = itertools.permutations((usage, other))
         return any(new.role is AddressRole.ACTIVE and down(old.node) for new, old in pairs)
 
     def for_pod(self, down: DownNode = lambda _: None) -> str:

@@ -1,7 +1,6 @@
 """Reports IP and MAC addresses that are used twice on one network: as an event for each pod, a problem, and a metric.
 
-``_conflicts`` finds them. Only the *segments* that have changed are searched again, each of which is 256 addresses.
-The same goes for each MAC. A ``Usage`` is one address of one pod's device.
+``_conflicts`` finds them. Only the MACs and the address segments (``_segments``) that have changed are searched again.
 """
 
 import time
@@ -14,6 +13,7 @@ from dragoman_addresses.claims import Usage
 from dragoman_addresses.controller._conflicts import REASON, Duplicate, duplicate_macs, problems
 from dragoman_addresses.controller._segments import Segments, segment_of
 from dragoman_addresses.controller._watches import BATCH_SECONDS, ClaimRecord, Watches
+from dragoman_addresses.pool._pods import PodRef
 from dragoman_hookspecs import ApiRefused, Cluster, Context
 from dragoman_kit.controllers import Index, WorkQueue, warn
 from dragoman_kit.nodes import NodeState
@@ -111,8 +111,8 @@ class Duplicates:
         if (duplicate := self._confirmed.get(usage)) is None:
             return
         self._event_queue.add(usage, after=_REPEAT_SECONDS)
-        pod = {"apiVersion": "v1", "kind": "Pod", "namespace": usage.namespace, "name": usage.pod, "uid": usage.pod_uid}
+        pod = PodRef(usage.namespace, usage.pod, usage.pod_uid)
         try:
-            warn(self._cluster, pod, REASON, duplicate.for_pod(self._down_node))
+            warn(self._cluster, pod.reference, REASON, duplicate.for_pod(self._down_node))
         except ApiRefused as error:
             self._context.logger.warning("%s (no event could be written: %s)", duplicate, error)

@@ -1,13 +1,13 @@
-"""Keeps up the record of the workload that had a fixed address last. See ``pool._jobs``."""
+"""Maintains the record of the workload that had a fixed address last. See ``pool._jobs``."""
 
 import time
 
-from dragoman_addresses.controller._watches import Watches
+from dragoman_addresses.controller._watches import Watches, pool_of
 from dragoman_addresses.pool import _fixed, _jobs
 from dragoman_addresses.pool._matching import LAST_USE
 from dragoman_addresses.pool._pods import has_ended
 from dragoman_addresses.pool._reservations import FIXED, Reservation
-from dragoman_addresses.spec import Pool
+from dragoman_addresses.pool._workloads import workload_of
 from dragoman_hookspecs import Cluster, Context, JsonObject, api_path
 from dragoman_kit.controllers import WorkQueue
 
@@ -37,7 +37,7 @@ class FixedUses:
     def _reconcile(self, name: str) -> None:
         # After a conflict of a write, the watch brings the newer version.
         reservation = self._watches.reservations.get(name)
-        if reservation and not reservation.holders and self._is_over(reservation):
+        if reservation and not reservation.holders and self._has_expired(reservation):
             reservation.with_annotation(LAST_USE, "").write(self._cluster)
         elif reservation is None or reservation.holders:
             self._without_pods.pop(name, None)
@@ -45,27 +45,26 @@ class FixedUses:
             if reservation and reservation.addresses and (corrected := _jobs.corrected(self._cluster, reservation)):
                 corrected.write(self._cluster)
 
-    def _is_over(self, reservation: Reservation) -> bool:
+    def _has_expired(self, reservation: Reservation) -> bool:
         """Return whether the recorded workload has lost its right to a free address. If not, look again later."""
         name, use = reservation.name, _jobs.LastUse.read(reservation)
         if use.workload is None:
             self._without_pods.pop(name, None)
             return False
-        record = self._watches.pools.get(reservation.pool)
-        pool = record.stored.pool if record else None
-        if not isinstance(pool, Pool) or (item := _fixed.item_for(reservation, pool)) is None:
+        pool = pool_of(self._watches.pools.get(reservation.pool))
+        if pool is None or (item := _fixed.item_for(reservation, pool)) is None:
             self.queue.add(name, after=_LONGEST_PAUSE)
             return False
 
         def pods(labels: dict[str, str]) -> list[JsonObject]:
             listed = self._cluster.list(api_path("/api/v1/namespaces", reservation.namespace, "pods", labels=labels))
-            return [pod for pod in listed if _jobs.workload_of(pod) == use.workload and not has_ended(pod)]
+            return [pod for pod in listed if workload_of(pod) == use.workload and not has_ended(pod)]
 
         # Only a workload without a matching pod costs a list of its whole namespace.
         labels = dict(item.spec.pod_labels or {})
         if found := pods(labels) or (pods({}) if labels else []):
             self._without_pods.pop(name, None)
-            self.queue.add(name, after=min(max(self._retention, _SHORTEST_PAUSE), _LONGEST_PAUSE))
+            self._recheck(name, after=self._retention)
             return not any(_fixed.item_of(pool, pod) is item for pod in found)
 
         now = time.monotonic()
@@ -74,5 +73,8 @@ class FixedUses:
         self._without_pods[name] = use.pod_uid, since
         waited = now - since
         # The first pauses are short, because the workload's next pod may have other labels.
-        self.queue.add(name, after=max(min(waited, self._retention - waited, _LONGEST_PAUSE), _SHORTEST_PAUSE))
+        self._recheck(name, after=min(waited, self._retention - waited))
         return waited >= self._retention
+
+    def _recheck(self, name: str, after: float) -> None:
+        self.queue.add(name, after=min(max(after, _SHORTEST_PAUSE), _LONGEST_PAUSE))

@@ -10,11 +10,10 @@ copies the *restored* reservation to the new name. That copy is its *successor*.
 from dataclasses import replace
 from http import HTTPStatus
 
-from dragoman_addresses.controller._watches import Watches
+from dragoman_addresses.controller._watches import Watches, pool_of
 from dragoman_addresses.pool._ipam_claims import API_VERSION, IPAM_CLAIMS, ipam_claim_path, reservation_name
 from dragoman_addresses.pool._reservations import IPAM_CLAIM, OUTSIDE_POOL, Reservation, find
 from dragoman_addresses.pool.cache import ANY_REFUSAL
-from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject
 from dragoman_kit.controllers import Informer, WorkQueue
 from dragoman_kit.generated import annotation
@@ -125,8 +124,8 @@ class IpamClaims:
 
     def _ips(self, reservation: Reservation) -> list[str]:
         """Return the addresses with the prefix length of their subnet, or as single hosts if the pool has lost it."""
-        record = self._watches.pools.get(reservation.pool)
-        subnets = record.stored.pool.subnets if record and isinstance(record.stored.pool, Pool) else ()
+        pool = pool_of(self._watches.pools.get(reservation.pool))
+        subnets = pool.subnets if pool else ()
         ips = []
         for address in reservation.addresses:
             single_host = ipset.enclosing(address, size=1)

@@ -1,6 +1,6 @@
 """Reads from a ResourceClaim's status which links have a fixed address, and in which role."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 from dragoman_addresses import claims
@@ -29,10 +29,7 @@ class FixedLink:
 
 def fixed_links(claim: JsonObject) -> tuple[FixedLink, ...]:
     """Return a claim's links with fixed addresses."""
-    return tuple(_fixed_links(claim))
-
-
-def _fixed_links(claim: JsonObject) -> Iterator[FixedLink]:
+    links = []
     for entry in objects_at(claim, "status", "devices"):
         # Most claims have none, so look before decoding.
         if text_at(entry, "data", "addresses", "state", SPEC_KEY, "owner", "kind") != FIXED:
@@ -40,7 +37,7 @@ def _fixed_links(claim: JsonObject) -> Iterator[FixedLink]:
         if (data := StatusData.decode(entry["data"])) is None:
             continue
         pod, pod_uid = claims.pod_of(claim, data)
-        yield FixedLink(
+        link = FixedLink(
             reservation=text_at(entry, "data", "addresses", "state", STATE_KEY),
             claim=claim["metadata"]["name"],
             node=text_at(entry, "pool"),  # An agent names the pool of its ResourceSlices after the node.
@@ -51,6 +48,8 @@ def _fixed_links(claim: JsonObject) -> Iterator[FixedLink]:
             is_muted=data.is_muted,
             works=data.attachment is not None and not data.lacks_carrier,
         )
+        links.append(link)
+    return tuple(links)
 
 
 def link_of(holder: Holder, links: Iterable[FixedLink]) -> FixedLink | None:

@@ -12,9 +12,10 @@ from dragoman_addresses.claims import Usage
 from dragoman_addresses.pool import _fixed, _jobs
 from dragoman_addresses.pool._identity import machine_instance
 from dragoman_addresses.pool._reservations import Reservation
+from dragoman_addresses.pool._workloads import is_of_job
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import JsonObject
-from dragoman_kit.json_access import objects_at, text_at
+from dragoman_kit.json_access import text_at
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.fixed import EXEMPT_LABEL, Slot
 from dragoman_kit.wording import some
@@ -59,7 +60,7 @@ def missed_address(
     if was_kept(pool, pod, stored):
         return None
     had = [usage.address for usage in wanted[0][0]]
-    return MissedAddress(pool.origin or pool.title, slots, had, _advice(pod, slots, stored or ()))
+    return MissedAddress(pool.object_title, slots, had, _advice(pod, slots, stored or ()))
 
 
 def was_kept(pool: Pool, pod: JsonObject, reservations: Iterable[Reservation] | None) -> bool:
@@ -82,11 +83,6 @@ def was_kept(pool: Pool, pod: JsonObject, reservations: Iterable[Reservation] | 
     return any(is_of_job(pod) or not _jobs.LastUse.read(each).pod_uid for each in older)
 
 
-def is_of_job(pod: JsonObject) -> bool:
-    """Return whether a Job owns the pod."""
-    return any(owner.get("kind") == "Job" for owner in objects_at(pod, "metadata", "ownerReferences"))
-
-
 def _wanted(slot: Slot, link: Sequence[Usage]) -> set[int]:
     requested = {ipset.family(usage.address) for usage in link if usage.is_requested}
     return {_bare(address) for address in slot.addresses if ipset.family(address) not in requested}
@@ -100,8 +96,8 @@ def _bare(address: int) -> int:
 def _of_slots(
     pool: Pool, pod: JsonObject, slots: Sequence[Slot], reservations: Iterable[Reservation]
 ) -> list[Reservation]:
-    owners, place = set(map(_fixed.owner_of, slots)), (pool.name, text_at(pod, "metadata", "namespace"))
-    return [each for each in reservations if (each.pool, each.namespace) == place and each.owner in owners]
+    selected = _fixed.select(reservations, pool, text_at(pod, "metadata", "namespace"), slots)
+    return [reservation for _, reservation in selected]
 
 
 def _advice(pod: JsonObject, slots: Sequence[Slot], stored: Sequence[Reservation]) -> str:

@@ -10,8 +10,8 @@ from http import HTTPStatus
 from typing import Final
 
 from dragoman_addresses.controller._missed_addresses import REASON, missed_address
-from dragoman_addresses.controller._watches import ClaimRecord, PoolRecord, Watches
-from dragoman_addresses.pool._pods import find_pod, has_ended
+from dragoman_addresses.controller._watches import ClaimRecord, PoolRecord, Watches, pool_of
+from dragoman_addresses.pool._pods import PodRef, find_pod, has_ended
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import ApiRefused, Cluster, Context, DragomanError, JsonObject, api_path
 from dragoman_kit.claims import claim_names
@@ -93,21 +93,22 @@ class MissedEvents:
         stored = self._watches.reservations
         for name in {usage.pool for usage in usages if usage.live}:
             pool = _with_items(self._watches.pools.get(name))
-            if pool and (missed := missed_address(pool, pod, usages, _lazily(stored) if stored.synced else None)):
-                self._write(next(iter(claims)), metadata, missed.text("this pod"), missed.advice)
+            reservations = _lazily(stored) if stored.synced else None
+            if pool and (missed := missed_address(pool, pod, usages, reservations)):
+                subject = PodRef(metadata["namespace"], metadata["name"], metadata["uid"])
+                self._write(next(iter(claims)), subject, missed.text("this pod"), missed.advice)
 
-    def _write(self, claim_key: str, metadata: JsonObject, text: str, advice: str) -> None:
+    def _write(self, claim_key: str, pod: PodRef, text: str, advice: str) -> None:
         written = self._written.setdefault(claim_key, set())
-        if (metadata["uid"], text) in written:
+        if (pod.uid, text) in written:
             return
-        pod = {"apiVersion": "v1", "kind": "Pod"} | {key: metadata[key] for key in ("namespace", "name", "uid")}
         try:
-            warn(self._cluster, pod, REASON, f"{text}; {advice}")
+            warn(self._cluster, pod.reference, REASON, f"{text}; {advice}")
         except ApiRefused as error:
             if error.status != HTTPStatus.FORBIDDEN:  # as in a namespace that is being deleted
                 raise
-            self._logger.warning("cannot write the event %s for pod %s: %s", REASON, metadata["name"], error)
-        written.add((metadata["uid"], text))
+            self._logger.warning("cannot write the event %s for pod %s: %s", REASON, pod.name, error)
+        written.add((pod.uid, text))
 
 
 def _lazily[T](informer: Informer[T]) -> Iterator[T]:
@@ -116,8 +117,8 @@ def _lazily[T](informer: Informer[T]) -> Iterator[T]:
 
 
 def _with_items(record: PoolRecord | None) -> Pool | None:
-    pool = record.stored.pool if record else None
-    return pool if isinstance(pool, Pool) and pool.fixed and not pool.retired else None
+    pool = pool_of(record)
+    return pool if pool and pool.fixed and not pool.retired else None
 
 
 def _items(record: PoolRecord | None) -> tuple[FixedItem, ...]:

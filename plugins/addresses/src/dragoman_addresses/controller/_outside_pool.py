@@ -16,10 +16,10 @@ import time
 from collections import defaultdict
 from typing import NamedTuple
 
-from dragoman_addresses.controller._watches import PoolRecord, Watches
+from dragoman_addresses.controller._watches import PoolRecord, Watches, pool_of
 from dragoman_addresses.pool import _fixed
 from dragoman_addresses.pool._reservations import FIXED, OUTSIDE_POOL, RESERVATIONS, Reservation, find
-from dragoman_addresses.spec import POOLS, Pool, StoredPool
+from dragoman_addresses.spec import POOLS, StoredPool
 from dragoman_hookspecs import Cluster, Context, JsonObject, api_path
 from dragoman_kit.annotations import PoolAnnotations
 from dragoman_kit.controllers import WorkQueue
@@ -72,7 +72,7 @@ class OutsidePool:
             return
         record = self._watches.pools.get(reservation.pool)
         version = _in_force(record)
-        if not (version and record and isinstance(pool := record.stored.pool, Pool)):
+        if not (version and record and (pool := pool_of(record))):
             return
 
         now, recorded = self._clock_offset + time.monotonic(), _recorded(reservation, version)
@@ -112,7 +112,7 @@ class OutsidePool:
 
 def _in_force(record: PoolRecord | None) -> _Version | None:
     """Return a pool's version if it serves new pods, and has the addresses that its author has given it."""
-    if record is None or not isinstance(pool := record.stored.pool, Pool):
+    if record is None or (pool := pool_of(record)) is None:
         return None
     is_accepted = pool.other_gateways is not None and not pool.refusal
     if pool.retired or not is_accepted or (pool.origin and not PoolAnnotations(record.body).is_as_generated):

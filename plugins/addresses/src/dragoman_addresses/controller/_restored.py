@@ -11,7 +11,7 @@ has its addresses again. ``taken_over()`` returns the reservation without that l
 """
 
 from dragoman_addresses.controller._watches import BlockRecord, Watches
-from dragoman_addresses.pool._pods import find_pod, has_pod
+from dragoman_addresses.pool._pods import find_holder_pod, find_pod
 from dragoman_addresses.pool._reservations import Reservation
 from dragoman_addresses.pool.blocks import HOLDER_LABEL, holder_label
 from dragoman_addresses.spec import BLOCKS
@@ -55,7 +55,9 @@ class RestoredObjects:
 
         No node has to confirm this, because the original object could be deleted only after its holders released it.
         """
-        running = [holder for holder in reservation.holders if has_pod(self._cluster, reservation.namespace, holder)]
+        running = [
+            holder for holder in reservation.holders if find_holder_pod(self._cluster, reservation.namespace, holder)
+        ]
         tidied = reservation.with_holders(running)  # This also adds the label.
         if running:
             tidied.taken_over().write(self._cluster)

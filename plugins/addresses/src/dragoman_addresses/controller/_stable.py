@@ -24,10 +24,11 @@ from dragoman_addresses.controller._watches import (
     NodeRecord,
     PoolRecord,
     Watches,
+    pool_of,
 )
 from dragoman_addresses.pool import _daemon_sets, _fixed
 from dragoman_addresses.pool._ipam_claims import ipam_claim_path
-from dragoman_addresses.pool._pods import find_pod, has_pod, is_running
+from dragoman_addresses.pool._pods import find_holder_pod, find_pod, is_running
 from dragoman_addresses.pool._reservations import (
     DAEMON_SET,
     FIXED,
@@ -225,7 +226,7 @@ class Reservations:
         delay = self._shutdowns.release_delay(node)
         if waited < delay:
             self._queue.add(reservation.name, after=min(delay - waited, _OWNER_SECONDS))
-        elif has_pod(self._cluster, reservation.namespace, holder):
+        elif find_holder_pod(self._cluster, reservation.namespace, holder):
             self._queue.add(reservation.name, after=POD_SECONDS)
         elif reservation.without(holder).write(self._cluster):
             self._logger.warning("took %s from node %s, which counts as shut down", reservation.name, holder.node)
@@ -309,10 +310,10 @@ class Reservations:
 
 def _is_ordinary(record: PoolRecord) -> bool:
     """Return whether a pool is valid and not stable. A generated pool counts only as its controller wrote it."""
-    pool = record.stored.pool
-    return (
-        isinstance(pool, Pool) and not pool.stable and (not pool.origin or PoolAnnotations(record.body).is_as_generated)
-    )
+    pool = pool_of(record)
+    if pool is None or pool.stable:
+        return False
+    return not pool.origin or PoolAnnotations(record.body).is_as_generated
 
 
 def _pool_missing(pool: str, reservations: list[str]) -> Problem:

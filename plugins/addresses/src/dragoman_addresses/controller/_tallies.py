@@ -1,6 +1,6 @@
 """Counts the used, free and reserved addresses of each AddressPool, for its status.
 
-The address space is divided into *segments* of 256 addresses (see ``_segments``). A pool's ``Tally`` keeps a count for
+The address space is divided into segments of 256 addresses (see ``_segments``). A pool's ``Tally`` keeps a count for
 each of them, so that a change of one address recounts one segment. A segment's *key* is its first IP address, as an
 integer of ``ipset``.
 

@@ -42,6 +42,11 @@ class PoolRecord:
     stored: StoredPool
 
 
+def pool_of(record: PoolRecord | None) -> Pool | None:
+    """Return a record's pool, or None if it is missing or invalid."""
+    return record.stored.pool if record and isinstance(record.stored.pool, Pool) else None
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BlockRecord:
     """An AddressBlock."""
@@ -150,8 +155,8 @@ class Watches:
 
     def _network(self, pool: str) -> str:
         """Return the name of a pool's layer 2 network, or "" if the pool names none, is unknown or is invalid."""
-        record = self.pools.get(pool)
-        return record.stored.pool.network if record and isinstance(record.stored.pool, Pool) else ""
+        valid = pool_of(self.pools.get(pool))
+        return valid.network if valid else ""
 
 
 def block_record(body: JsonObject) -> BlockRecord:

@@ -48,12 +48,12 @@ def choose_address(reservation: Reservation, blocks: NodeBlocks, pool: Pool, fam
     if address in choices.held and address in pool.fixed_addresses:
         raise DeviceError(
             f"the fixed address {ipset.ip(address)} is in use by a node or as a static address; remove it there, or "
-            f"fix another one in {pool.origin or pool.title}"
+            f"fix another one in {pool.object_title}"
         )
     if address in choices.held:
         raise DeviceError(
             f"the stable address {ipset.ip(address)} of {reservation.owner} is in use by a node or as a static "
-            f"address; remove it there, or exclude it from {pool.origin or pool.title} to get another"
+            f"address; remove it there, or exclude it from {pool.object_title} to get another"
         )
     if address not in usable:  # The caller has removed whereabouts' addresses from the pool.
         raise AddressUnavailable(f"whereabouts has assigned the requested address {ipset.ip(address)}; ask for another")

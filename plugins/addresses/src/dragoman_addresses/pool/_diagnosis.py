@@ -22,13 +22,13 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple, Protocol
 
 from dragoman_addresses.claims import Usage
-from dragoman_addresses.pool import _fixed, _standby_rules, _updates
-from dragoman_addresses.pool._reservations import FIXED, KIND, Holder, Reservation
+from dragoman_addresses.pool import _fixed, _standby_rules, _workloads
+from dragoman_addresses.pool._reservations import FIXED, Holder, Reservation, owner_of_block
 from dragoman_addresses.pool.blocks import HOLDER_LABEL
 from dragoman_addresses.settings import ControllerSettings
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import JsonObject
-from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.nodes import NodeState, if_machine_is_off
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.fixed import Slot
@@ -40,7 +40,7 @@ _GRACE_MINUTES = int(ControllerSettings().grace_seconds // 60)
 class View(Protocol):
     """What an agent or a command can read. Each method may raise ``DragomanError``."""
 
-    def of_slots(self, pool: Pool, namespace: str, slots: Sequence[Slot]) -> _fixed.Stored:
+    def of_slots(self, pool: Pool, namespace: str, slots: Sequence[Slot]) -> dict[Slot, Reservation]:
         """Return the reservation of each slot; a blank one if it does not exist or cannot be read."""
 
     def reservation(self, name: str) -> Reservation | None:
@@ -62,7 +62,7 @@ class View(Protocol):
         """Return whether the answer may name the objects of a namespace."""
 
 
-class State(enum.IntEnum):
+class WaitState(enum.IntEnum):
     """Why the address is not free. Of several holders, the one with the lowest state is reported."""
 
     NODE_DOWN = enum.auto()
@@ -81,7 +81,7 @@ class State(enum.IntEnum):
 class Wait(NamedTuple):
     """Why a pod waits."""
 
-    state: State
+    state: WaitState
     what: str
     """What it waits for, such as ``the fixed address 192.0.2.50``."""
     text: str
@@ -124,19 +124,19 @@ class Diagnosis:
         waits = []
         for slot, reservation in self._view.of_slots(pool, self._namespace, slots).items():
             holdings = self._of_slot(pool, slot, reservation)
-            if (wait := _first(self._wait(holding, pool, slot) for holding in holdings)) is None:
+            if (wait := _most_serious(self._wait(holding, pool, slot) for holding in holdings)) is None:
                 return None
             waits.append(wait)
 
-        first = _first(waits)
-        if first is None or first.state < State.IN_USE:
+        first = _most_serious(waits)
+        if first is None or first.state < WaitState.IN_USE:
             return first
         if len(waits) > 1:
             return _of_full_list(pool, first, waits)
 
         obstacle = obstacle or _standby_rules.pod_obstacle(self._pod, slots[0])
         item = _fixed.item_of(pool, self._pod)
-        if obstacle and (pool.failover_seconds or first.state is State.OLD_POD):
+        if obstacle and (pool.failover_seconds or first.state is WaitState.OLD_POD):
             return first._replace(text=f"{first.text}; it cannot stand by, because {obstacle}")
         if item and item.allows_standby and pool.of_network and not (obstacle or pool.failover_seconds):
             return first._replace(advice=f"{first.advice}; with failoverSeconds there, it would stand by")
@@ -146,18 +146,18 @@ class Diagnosis:
         """Return why the pod cannot take its own reservation."""
         if reservation.is_fresh_copy:  # Its holders date from a backup, and the controller removes them.
             return None
-        waits = list(filter(None, map(self._wait, self._of_reservation(reservation, reservation.title))))
-        first = _first(waits)
-        if first is None or first.state is not State.IN_USE:
+        holdings = self._of_reservation(reservation, reservation.title)
+        waits = [wait for holding in holdings if (wait := self._wait(holding))]
+        first = _most_serious(waits)
+        if first is None or first.state is not WaitState.IN_USE:
             return first
         text = f"{first.what} is in use by {' and '.join(wait.holder for wait in waits)}"
-        return first._replace(
-            text=text, advice=f"this pod starts once {'one of them' if waits[1:] else 'that pod'} has ended"
-        )
+        awaited = "one of them" if len(waits) > 1 else "that pod"
+        return first._replace(text=text, advice=f"this pod starts once {awaited} has ended")
 
     def of_address(self, address: int, what: str) -> Wait | None:
         """Return why the pod cannot have one address of a pool, such as one that its claim requests."""
-        return _first(map(self._wait, self._of_address(address, what)))
+        return _most_serious(map(self._wait, self._of_address(address, what)))
 
     def of_usage(self, usage: Usage, what: str) -> Wait | None:
         """Return why the pod waits for an address that it is known to share with another pod, such as a static one."""
@@ -183,11 +183,10 @@ class Diagnosis:
     def _of_address(self, address: int, what: str) -> Iterator[_Holding]:
         blocks = self._view.blocks(address)
         for block in blocks:
-            owners = [each["name"] for each in objects_at(block, "metadata", "ownerReferences") if each["kind"] == KIND]
             if node := text_at(block, "spec", "nodeName"):
                 holding = _Holding(what=what, address=address, node=node, block=block)
                 yield _with_usage(holding, self._view.usage(address, node))
-            elif owners and (reservation := self._view.reservation(owners[0])):
+            elif (owner := owner_of_block(block)) and (reservation := self._view.reservation(owner)):
                 yield from self._of_reservation(reservation, what)
                 if not reservation.holders:
                     yield _Holding(what=what, namespace=reservation.namespace, reservation=reservation)
@@ -231,19 +230,19 @@ class Diagnosis:
             user = f"an earlier pod on node {holding.node}" if is_namesake else f"{name}, which is gone"
             text = f"{what} may still be in use by {user}"
             advice = "this pod starts once that node's agent has released it; if that takes long, check that agent"
-            return Wait(State.NOT_RELEASED, what, text, f"{advice} with: dragoman status {holding.node}", name)
+            return Wait(WaitState.NOT_RELEASED, what, text, f"{advice} with: dragoman status {holding.node}", name)
 
         text = f"{what} is in use by {name}"
         if "deletionTimestamp" in object_at(pod, "metadata"):
             advice = "this pod starts once that pod has ended"
-            return Wait(State.TERMINATING, what, f"{text}, which is terminating", advice, name)
+            return Wait(WaitState.TERMINATING, what, f"{text}, which is terminating", advice, name)
         if pool and slot and not self._is_entitled(holding, pod, pool, slot):
-            text += f", which is no longer entitled to it in {_title(pool)}"
-            return Wait(State.NOT_ENTITLED, what, text, self._how_to_recreate(holding), name)
-        if pod and _updates.is_old_pod(pod, self._pod):
+            text += f", which is no longer entitled to it in {pool.object_title}"
+            return Wait(WaitState.NOT_ENTITLED, what, text, self._how_to_recreate(holding), name)
+        if pod and _workloads.is_old_pod(pod, self._pod):
             text += ", the old pod, which ends only once this one is ready, so the update cannot finish"
-            return Wait(State.OLD_POD, what, text, _updates.end_old_pod_first(self._pod), name)
-        return Wait(State.IN_USE, what, text, _how_to_run_both(pool, slot), name)
+            return Wait(WaitState.OLD_POD, what, text, _workloads.end_old_pod_first(self._pod), name)
+        return Wait(WaitState.IN_USE, what, text, _how_to_run_both(pool, slot), name)
 
     def _node_wait(self, holding: _Holding) -> Wait | None:
         what, node = holding.what, self._view.node(holding.node)
@@ -257,21 +256,24 @@ class Diagnosis:
                 advice += f"; {self._ask_administrator('how to end the wait')}"
             elif command := _release_command(holding):
                 advice += f"; to end the wait, {if_machine_is_off(command)}"
-            return Wait(State.NODE_DELETED, what, text, advice)
+            return Wait(WaitState.NODE_DELETED, what, text, advice)
         if node.is_down:
-            return Wait(State.NODE_DOWN, what, f"node {node.name} is {node.summary}, and still has {what}", node.advice)
+            text = f"node {node.name} is {node.summary}, and still has {what}"
+            return Wait(WaitState.NODE_DOWN, what, text, node.advice)
         return None
 
     def _reserved(self, holding: _Holding, pool: Pool | None) -> Wait | None:
         reservation = holding.reservation
         if reservation is None:
             return None
-        advice = f"fix another address in {_title(pool)}" if pool else "ask for another address, and recreate this pod"
+        advice = "ask for another address, and recreate this pod"
+        if pool:
+            advice = f"fix another address in {pool.object_title}"
         if not self._may_name(holding):
-            return Wait(State.RESERVED, holding.what, f"{holding.what} is reserved for another namespace", advice)
+            return Wait(WaitState.RESERVED, holding.what, f"{holding.what} is reserved for another namespace", advice)
         text = f"{holding.what} is reserved for {reservation.owner} of namespace {reservation.namespace}"
         advice += f"; or, if that can do without the address, delete AddressReservation {reservation.name}"
-        return Wait(State.RESERVED, holding.what, text, advice)
+        return Wait(WaitState.RESERVED, holding.what, text, advice)
 
     def _is_entitled(self, holding: _Holding, pod: JsonObject, pool: Pool, slot: Slot) -> bool:
         if holding.namespace != self._namespace:  # An item has one namespace.
@@ -298,12 +300,8 @@ class Diagnosis:
         return f"{pod} on node {holding.node}"
 
 
-def _first(waits: Iterable[Wait | None]) -> Wait | None:
+def _most_serious(waits: Iterable[Wait | None]) -> Wait | None:
     return min(filter(None, waits), key=lambda wait: wait.state, default=None)
-
-
-def _title(pool: Pool) -> str:
-    return pool.origin or pool.title
 
 
 def _with_usage(holding: _Holding, usage: Usage | None) -> _Holding:
@@ -324,15 +322,15 @@ def _in_block(holding: _Holding, *, is_fixed: bool) -> Wait:
     text = f"{holding.what} is in use on node {holding.node}, or that node's agent has not returned it"
     remedy = "recreate that pod" if is_fixed else "ask for another address"
     advice = f"if 'dragoman addresses {ipset.ip(holding.address)}' shows a pod, {remedy}"
-    return Wait(State.IN_BLOCK, holding.what, text, f"{advice}; otherwise check: dragoman status {holding.node}")
+    return Wait(WaitState.IN_BLOCK, holding.what, text, f"{advice}; otherwise check: dragoman status {holding.node}")
 
 
 def _of_full_list(pool: Pool, first: Wait, waits: Sequence[Wait]) -> Wait:
     """Return the wait of a pod whose item has several slots, which all have entitled holders."""
-    if first.state is State.OLD_POD:  # It has the highest value, so all holders are old pods.
+    if first.state is WaitState.OLD_POD:  # It has the highest value, so all holders are old pods.
         return first._replace(text=f"like all others, {first.text}")
     text = f"all {len(waits)} of its fixed addresses are in use, by {some([wait.holder for wait in waits])}"
-    advice = f"list an address for each replica in {_title(pool)}, or wait until one of those pods has ended"
+    advice = f"list an address for each replica in {pool.object_title}, or wait until one of those pods has ended"
     return first._replace(text=text, advice=advice)
 
 
@@ -341,8 +339,8 @@ def _how_to_run_both(pool: Pool | None, slot: Slot | None) -> str:
         return "give this pod another address and recreate it, or wait until that pod has ended"
     advice = "this pod starts once that pod has ended; to run both, "
     if slot.mac:
-        return f"{advice}give this pod other labels, and an item of its own in {_title(pool)}"
-    return f"{advice}add an address to their item of fixed in {_title(pool)}"
+        return f"{advice}give this pod other labels, and an item of its own in {pool.object_title}"
+    return f"{advice}add an address to their item of fixed in {pool.object_title}"
 
 
 def _release_command(holding: _Holding) -> str:
@@ -351,7 +349,8 @@ def _release_command(holding: _Holding) -> str:
     if reservation and holder:
         is_first = text_at(reservation.body, "spec", "lease") == holder.lease
         path = "/spec" if is_first else "/spec/second"
-        tested = {"nodeName": holder.node} | ({"podUID": holder.pod_uid} if holder.pod_uid else {"lease": holder.lease})
+        identity = {"podUID": holder.pod_uid} if holder.pod_uid else {"lease": holder.lease}
+        tested = {"nodeName": holder.node} | identity
         patch = [{"op": "test", "path": f"{path}/{key}", "value": value} for key, value in tested.items()]
         patch.append({"op": "remove", "path": "/spec/nodeName" if is_first else path})
         text = json.dumps(patch, separators=(",", ":"))

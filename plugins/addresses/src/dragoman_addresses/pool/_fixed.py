@@ -7,19 +7,24 @@ A reservation that no pod holds may still have the address: that of a replica fr
 slot before an edit or a rename. It gives the address up when a pod needs it, so an edit that is undone frees nothing.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from dragoman_addresses.pool._identity import Identity, blank_reservation
-from dragoman_addresses.pool._reservations import FIXED, KIND, Owner, Reservation, list_reservations, read_reservation
+from dragoman_addresses.pool._reservations import (
+    FIXED,
+    Owner,
+    Reservation,
+    list_reservations,
+    owner_of_block,
+    read_reservation,
+)
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.spec import BLOCKS, Pool
 from dragoman_hookspecs import AssignAddresses, Cluster, DeviceError, JsonObject, api_path
-from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.fixed import FixedItem, Slot, first_match
 from dragoman_kit.pools.replicas import replica_of
-
-type Stored = dict[Slot, Reservation]
 
 
 def item_of(pool: Pool, pod: JsonObject) -> FixedItem | None:
@@ -69,21 +74,41 @@ def _slot_of(reservation: Reservation, pool: Pool) -> Slot | None:
 
 def check_static(request: AssignAddresses, pool: Pool) -> None:
     """Raise ``DeviceError`` if the parameter ``addresses`` has a fixed address, even one that the class allows."""
-    for text in () if request.was_prepared else request.allocation.parameters.addresses:
+    if request.was_prepared:
+        return
+    for text in request.allocation.parameters.addresses:
         if (address := ipset.number(text, pool.network)) in pool.fixed_addresses:
-            title = pool.origin or pool.title
-            raise DeviceError(f"the static address {ipset.ip(address)} is a fixed address of {title}; choose another")
+            what = f"the static address {ipset.ip(address)}"
+            raise DeviceError(f"{what} is a fixed address of {pool.object_title}; choose another")
 
 
-def reservations_of(cluster: Cluster, driver: str, pool: Pool, namespace: str, slots: Sequence[Slot]) -> Stored:
-    """Return the reservation of each slot; a blank one if it does not exist. Raises ``DragomanError``."""
-    blanks = {slot: blank_of(driver, pool, namespace, slot) for slot in slots}
+def read_reservations(
+    cluster: Cluster, driver: str, pool: Pool, namespace: str, slots: Sequence[Slot]
+) -> dict[Slot, Reservation]:
+    """Read the reservation of each slot with one request, like ``by_slot``. Raises ``DragomanError``."""
     if len(slots) == 1:
-        found = list(filter(None, [read_reservation(cluster, blanks[slots[0]].name)]))
-    else:
-        found = list_reservations(cluster, {"spec.pool": pool.name, "spec.namespace": namespace})
-    by_name = {reservation.name: reservation for reservation in found}
-    return {slot: by_name.get(blank.name, blank) for slot, blank in blanks.items()}
+        return by_slot(lambda name: read_reservation(cluster, name), driver, pool, namespace, slots)
+    listed = list_reservations(cluster, {"spec.pool": pool.name, "spec.namespace": namespace})
+    by_name = {reservation.name: reservation for reservation in listed}
+    return by_slot(by_name.get, driver, pool, namespace, slots)
+
+
+def by_slot(
+    find: Callable[[str], Reservation | None], driver: str, pool: Pool, namespace: str, slots: Sequence[Slot]
+) -> dict[Slot, Reservation]:
+    """Return the reservation of each slot, which ``find`` looks up by its name; a blank one if it does not exist."""
+    blanks = {slot: blank_of(driver, pool, namespace, slot) for slot in slots}
+    return {slot: find(blank.name) or blank for slot, blank in blanks.items()}
+
+
+def select(
+    reservations: Iterable[Reservation], pool: Pool, namespace: str, slots: Sequence[Slot]
+) -> Iterator[tuple[Slot, Reservation]]:
+    """Yield those of the reservations that belong to these slots, each with its slot."""
+    slot_by_owner = {owner_of(slot): slot for slot in slots}
+    for reservation in reservations:
+        if (reservation.pool, reservation.namespace) == (pool.name, namespace) and reservation.owner in slot_by_owner:
+            yield slot_by_owner[reservation.owner], reservation
 
 
 def blank_of(driver: str, pool: Pool, namespace: str, slot: Slot) -> Reservation:
@@ -104,8 +129,8 @@ def vacate(cluster: Cluster, identity: Identity, pool: Pool, lease: str) -> bool
     for address in identity.fixed.addresses:
         _, blocks = NodeBlocks(cluster, node="", driver="").covering(address)
         for block in blocks:
-            owners = [each["name"] for each in objects_at(block, "metadata", "ownerReferences") if each["kind"] == KIND]
-            other = read_reservation(cluster, owners[0]) if owners and owners[0] != identity.blank.name else None
+            owner = owner_of_block(block)
+            other = read_reservation(cluster, owner) if owner not in ("", identity.blank.name) else None
             if other is None or any(holder.lease != lease for holder in other.holders):
                 continue
             # The stable addresses of another pool belong to that pool's name.

@@ -21,7 +21,8 @@ from typing import NamedTuple
 
 from dragoman_addresses.pool import _fixed, _jobs
 from dragoman_addresses.pool._identity import Identity, allocated_links, machine_instance
-from dragoman_addresses.pool._reservations import find_claim
+from dragoman_addresses.pool._pods import PodRef
+from dragoman_addresses.pool._reservations import Reservation, find_claim
 from dragoman_addresses.pool._waiting import AddressHeld
 from dragoman_addresses.pool._warning_checks import WarningChecks
 from dragoman_addresses.spec import Pool
@@ -65,38 +66,38 @@ class FixedLinks:
         """Return the identity of a link that gets fixed addresses. Raises ``DragomanError``."""
         if pod is None or pod["metadata"]["uid"] != request.pod_uid:
             return None
-        if not (slots := _wanted(pool, pod, request.allocation.parameters.requested_addresses)):
+        if not (slots := _wanted_slots(pool, pod, request.allocation.parameters.requested_addresses)):
             return None
 
         namespace, machine = request.allocation.claim_namespace, machine_instance(pod)
         instance = machine.uid if machine else ""
-        stored = _fixed.reservations_of(self.cluster, self.driver, pool, namespace, slots)
+        stored = _fixed.read_reservations(self.cluster, self.driver, pool, namespace, slots)
         holders = [(slot, holder) for slot, reservation in stored.items() for holder in reservation.holders]
-        own = None
+        own_slot = None
         for slot, holder in holders:
             if holder.pod_uid == request.pod_uid and holder.lease != request.lease.id and self.is_leased(holder.lease):
                 return None  # A pod's further links use the ranges.
             if holder.lease == request.lease.id or (instance and holder.instance == instance):
-                own = slot
+                own_slot = slot
                 break
 
-        if own is None and (kept := self._kept(pool, pod, stored)):
+        if own_slot is None and (kept := self._kept(pool, pod, stored)):
             self._report(request, pool, kept)
             return None
         if slots[0].mac and not (request.takes_mac or request.was_prepared):
             raise DeviceError(
-                f"{pool.origin or pool.title} fixes the MAC {slots[0].mac} for this pod, but its link cannot have a "
+                f"{pool.object_title} fixes the MAC {slots[0].mac} for this pod, but its link cannot have a "
                 "MAC of its own; remove mac from that item of fixed"
             )
 
-        # One that has its addresses already need not wait for another pod's block. Chance keeps new pods apart.
+        # A reservation that has its addresses need not wait for another pod's block. Chance keeps new pods apart.
         free = [slot for slot in slots if not stored[slot].holders]
         ready = [slot for slot in free if stored[slot].addresses]
-        slot = own or secrets.choice(ready or free or slots[:1])
+        slot = own_slot or secrets.choice(ready or free or slots[:1])
 
         others = list(self._other_links(request, pod, pool))
         # The target of a migration shares the addresses that its source holds.
-        if free and not (own or machine or request.was_prepared or request.lease.assigned):
+        if free and not (own_slot or machine or request.was_prepared or request.lease.assigned):
             self._wait_for_turn(request, pod, pool, others)
         return Identity(
             _fixed.blank_of(self.driver, pool, namespace, slot),
@@ -106,18 +107,18 @@ class FixedLinks:
             is_only_fixed_link=not others,
         )
 
-    def _kept(self, pool: Pool, pod: JsonObject, stored: _fixed.Stored) -> _jobs.Kept | None:
+    def _kept(self, pool: Pool, pod: JsonObject, stored: dict[Slot, Reservation]) -> _jobs.Kept | None:
         if not _jobs.may_use_ranges(pool, pod):
             return None
-        return _jobs.kept_for(pool, pod, (_jobs.corrected(self.cluster, each) or each for each in stored.values()))
+        up_to_date = (_jobs.corrected(self.cluster, reservation) or reservation for reservation in stored.values())
+        return _jobs.kept_for(pool, pod, up_to_date)
 
     def _report(self, request: AssignAddresses, pool: Pool, kept: _jobs.Kept) -> None:
         """Write an event on a pod that does not get the address which its labels ask for."""
-        pod = {"apiVersion": "v1", "kind": "Pod", "namespace": request.allocation.claim_namespace}
-        pod |= {"name": request.pod_name, "uid": request.pod_uid}
-        message = f"this pod gets an ordinary address of {pool.origin or pool.title}, because {kept}"
+        pod = PodRef(request.allocation.claim_namespace, request.pod_name, request.pod_uid)
+        message = f"this pod gets an ordinary address of {pool.object_title}, because {kept}"
         message += f"; if that is intended, give it the label {EXEMPT_LABEL}, and otherwise an item of its own"
-        event = functools.partial(warn, self.cluster, pod, _KEPT_REASON, message, component=self.driver)
+        event = functools.partial(warn, self.cluster, pod.reference, _KEPT_REASON, message, component=self.driver)
         self.warnings.add(request, event)
 
     def _other_links(self, request: AssignAddresses, pod: JsonObject, own: Pool) -> Iterator[_OtherLink]:
@@ -137,7 +138,7 @@ class FixedLinks:
                 # That link's own prepare reports a pool that it cannot use, or an invalid address.
                 with contextlib.suppress(DeviceError, ValueError):
                     pool = self.read_pool(source, allocation.claim_namespace)
-                    if slots := _wanted(pool, pod, list(map(str, list_at(parameters, "requestedAddresses")))):
+                    if slots := _wanted_slots(pool, pod, list(map(str, list_at(parameters, "requestedAddresses")))):
                         other = replace(
                             allocation,
                             claim_uid=claim["metadata"]["uid"],
@@ -164,7 +165,7 @@ class FixedLinks:
     def _needs_slot(self, pod: JsonObject, link: _OtherLink) -> bool:
         """Return whether a link is going to take a slot. Raises ``AddressUnavailable`` if other pods have them all."""
         metadata = pod["metadata"]
-        stored = _fixed.reservations_of(self.cluster, self.driver, link.pool, metadata["namespace"], link.slots)
+        stored = _fixed.read_reservations(self.cluster, self.driver, link.pool, metadata["namespace"], link.slots)
         if self._kept(link.pool, pod, stored):
             return False
         for reservation in stored.values():
@@ -175,7 +176,7 @@ class FixedLinks:
         raise AddressHeld.of(reservation, link.pool.name)
 
 
-def _wanted(pool: Pool, pod: JsonObject, requested: Sequence[str]) -> list[Slot]:
+def _wanted_slots(pool: Pool, pod: JsonObject, requested: Sequence[str]) -> list[Slot]:
     """Return the slots of which a link gets one. A claim that asks for other addresses gets those."""
     families = {ipset.family(ipset.number(text)) for text in requested}
     return [slot for slot in _fixed.slots_of(pool, pod) if not families.issuperset(map(ipset.family, slot.addresses))]

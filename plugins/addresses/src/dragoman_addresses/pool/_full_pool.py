@@ -9,7 +9,7 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 from dragoman_addresses import _shared_wires
-from dragoman_addresses.pool._reservations import KIND, list_reservations, read_reservation
+from dragoman_addresses.pool._reservations import list_reservations, owner_of_block, read_reservation
 from dragoman_addresses.pool._waiting import Exhausted
 from dragoman_addresses.pool.blocks import NodeBlocks, network_of
 from dragoman_addresses.spec import Pool
@@ -73,9 +73,8 @@ class FullPools:
         of_nodes, stable = [], {}
         for body in self._blocks.all_with(_shared_wires.also_on(usable, pool.other_networks)):
             addresses = _shared_wires.on_network(network_of(body), pool.network)
-            owners = [each["name"] for each in body["metadata"].get("ownerReferences") or () if each["kind"] == KIND]
-            if owners:
-                stable[addresses.start] = owners[0]
+            if owner := owner_of_block(body):
+                stable[addresses.start] = owner
             else:
                 of_nodes.append(addresses)
 

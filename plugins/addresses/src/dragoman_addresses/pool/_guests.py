@@ -14,7 +14,7 @@ import json
 from dataclasses import dataclass
 
 from dragoman_addresses.pool._identity import Identity, device_in_pod, machine_instance, read_claim
-from dragoman_addresses.pool._pods import StartingPods
+from dragoman_addresses.pool._pods import PodRef, StartingPods
 from dragoman_addresses.pool._reservations import (
     STATE_KEY,
     Owner,
@@ -91,16 +91,10 @@ class GuestLink:
         """Write an event on the pod. Never raises, because the pod starts in any case."""
         link = self._interface or f"request {self.request.allocation.request}"
         message = f"after a migration, another pod may get the guest's address on {link}, because {cause}; {advice}"
-        pod = {"namespace": self._namespace, "name": self.request.pod_name, "uid": self.request.pod_uid}
-        self.context.logger.warning("pod %s/%s: %s", self._namespace, self.request.pod_name, message)
+        pod = PodRef(self._namespace, self.request.pod_name, self.request.pod_uid)
+        self.context.logger.warning("pod %s/%s: %s", pod.namespace, pod.name, message)
         with contextlib.suppress(DragomanError):
-            warn(
-                self.cluster,
-                {"apiVersion": "v1", "kind": "Pod"} | pod,
-                _REASON,
-                message,
-                component=self.context.driver_name,
-            )
+            warn(self.cluster, pod.reference, _REASON, message, component=self.context.driver_name)
 
     @property
     def _namespace(self) -> str:

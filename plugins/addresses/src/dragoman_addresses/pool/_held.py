@@ -12,7 +12,7 @@ from dragoman_addresses.claims import Usage, usages
 from dragoman_addresses.pool import _fixed
 from dragoman_addresses.pool._diagnosis import Diagnosis, Wait
 from dragoman_addresses.pool._pods import find_pod, has_ended
-from dragoman_addresses.pool._reservations import FIXED, Reservation, find, find_claim, read_reservation
+from dragoman_addresses.pool._reservations import FIXED, Reservation, find_claim, find_node, read_reservation
 from dragoman_addresses.pool._waiting import AddressHeld
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.spec import Pool
@@ -35,8 +35,8 @@ class AgentView:
     own_node: str
     namespace: str
 
-    def of_slots(self, pool: Pool, namespace: str, slots: Sequence[Slot]) -> _fixed.Stored:
-        return _fixed.reservations_of(self.cluster, self.driver, pool, namespace, slots)
+    def of_slots(self, pool: Pool, namespace: str, slots: Sequence[Slot]) -> dict[Slot, Reservation]:
+        return _fixed.read_reservations(self.cluster, self.driver, pool, namespace, slots)
 
     def reservation(self, name: str) -> Reservation | None:
         return read_reservation(self.cluster, name)
@@ -56,8 +56,7 @@ class AgentView:
     def node(self, name: str) -> NodeState | None:
         if name == self.own_node:  # Whatever its Node says, this machine is not off.
             return NodeState(name=name)
-        body = find(self.cluster, api_path("/api/v1/nodes", name))
-        return None if body is None else NodeState.of(body)
+        return find_node(self.cluster, name)
 
     def pod(self, namespace: str, name: str) -> JsonObject | None:
         return find_pod(self.cluster, namespace, name)

@@ -1,8 +1,8 @@
 """Finds the AddressReservation in which a device of a stable pool keeps its addresses.
 
-A *stable* pool gives a recreated pod its earlier addresses. Their owner is a claim that the user has named, or else a
-*replica*: the pod with one ordinal of a StatefulSet or an operator, or that of a DaemonSet on one node. A reservation's
-name is a hash of the pool, the owner, and the name of the device for which it was created.
+The owner of stable addresses is a claim that the user has named, or else a *replica*: the pod with one ordinal of a
+StatefulSet or an operator, or that of a DaemonSet on one node. A reservation's name is a hash of the pool, the owner,
+and the name of the device for which it was created.
 
 A named claim finds its reservations by that name. A replica's devices get other names when its pod is edited, so it
 lists its reservations and pairs them with its links (``_matching``). Agents before 0.1.9 go by the name alone, so they
@@ -81,9 +81,8 @@ def identify(cluster: Cluster, pods: StartingPods, request: AssignAddresses, dri
     # A claim that the user has named is the owner itself. A generated claim gets a new name with each pod, so its
     # addresses last only if the pod is a replica.
     if not is_generated(claim):
-        return Identity(
-            blank_reservation(driver, pool, namespace, Owner(kind="ResourceClaim", name=allocation.claim_name), device)
-        )
+        owner = Owner(kind="ResourceClaim", name=allocation.claim_name)
+        return Identity(blank_reservation(driver, pool, namespace, owner, device))
     pod = pods.find(request)
     replica = (stateful_set_member(pod) or _daemon_sets.member(pod)) if pod else None
     if not (pod and replica):

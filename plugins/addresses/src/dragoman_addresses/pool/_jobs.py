@@ -1,14 +1,13 @@
 """Keeps a workload's fixed addresses from the Jobs and ownerless pods that have its labels.
 
 A chart often gives its backup Job the labels of its Deployment. That Job would wait for the address, and take it when
-the Deployment's pod is replaced. So a reservation records the *workload* of its last holder, with the pod's labels.
+the Deployment's pod is replaced. So a reservation records the workload of its last holder, with the pod's labels.
 While those match the item, such pods use the ranges. A Job that holds the reservation records no workload, so a
 CronJob that alone matches an item gets the address each time.
 
 The controller removes the record once the workload has had no pod for the retention time (``_fixed_uses``).
 """
 
-import re
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
@@ -16,27 +15,14 @@ import msgspec
 
 from dragoman_addresses.pool import _fixed
 from dragoman_addresses.pool._matching import LAST_USE
-from dragoman_addresses.pool._pods import find_pod
+from dragoman_addresses.pool._pods import find_holder_pod
 from dragoman_addresses.pool._reservations import Reservation
+from dragoman_addresses.pool._workloads import JOB_NAME_LABELS, Workload, is_of_job, workload_of
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import Cluster, JsonObject
 from dragoman_kit.generated import annotation
-from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.json_access import object_at, objects_at
 from dragoman_kit.pools.fixed import Slot, first_match
-from dragoman_kit.pools.replicas import replica_of
-
-_JOB_LABELS = frozenset(("job-name", "batch.kubernetes.io/job-name"))
-_STATEFUL_SET = "StatefulSet"
-
-
-class Workload(msgspec.Struct, frozen=True):
-    """A controller whose pods do not end by themselves."""
-
-    kind: str
-    name: str
-
-    def __str__(self) -> str:
-        return f"{self.kind} {self.name}"
 
 
 class LastUse(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
@@ -77,36 +63,13 @@ class Kept(NamedTuple):
         return f"the fixed address {self.slot} is kept for {self.workload}, which has had it last"
 
 
-def workload_of(pod: JsonObject) -> Workload | None:
-    """Return the workload that owns a pod, or that is going to adopt it after a restore from a backup."""
-    if replica := replica_of(pod):
-        return Workload(_STATEFUL_SET, replica.set_name)
-
-    labels = object_at(pod, "metadata", "labels")
-    owners = [(owner.get("kind"), owner.get("name")) for owner in objects_at(pod, "metadata", "ownerReferences")]
-    revision = f"-{labels.get('pod-template-hash')}"
-    if not owners and (generated := re.fullmatch("(.+)-[^-aeiou]{5}", text_at(pod, "metadata", "name"))):
-        # A restore keeps the name that the controller has generated, whose end has no vowel, unlike "-debug".
-        if generated[1].endswith(revision):
-            owners = [("ReplicaSet", generated[1])]
-        elif "pod-template-generation" in labels:
-            owners = [("DaemonSet", generated[1])]
-
-    for kind, name in owners:
-        if kind == "ReplicaSet" and str(name).endswith(revision):
-            return Workload("Deployment", str(name).removesuffix(revision))
-        if kind in ("ReplicaSet", "DaemonSet"):
-            return Workload(kind, str(name))
-    return None
-
-
 def may_use_ranges(pool: Pool, pod: JsonObject) -> bool:
     """Return whether an item matches the pod, and the pod is one from which its addresses can be kept."""
     item = _fixed.item_of(pool, pod)
-    if item is None or not _JOB_LABELS.isdisjoint(item.spec.pod_labels or ()):
+    if item is None or not JOB_NAME_LABELS.isdisjoint(item.spec.pod_labels or ()):
         return False
-    kinds = {owner.get("kind") for owner in objects_at(pod, "metadata", "ownerReferences")}
-    return (not kinds or "Job" in kinds) and workload_of(pod) is None
+    has_owner = bool(objects_at(pod, "metadata", "ownerReferences"))
+    return (is_of_job(pod) or not has_owner) and workload_of(pod) is None
 
 
 def kept_for(pool: Pool, pod: JsonObject, reservations: Iterable[Reservation]) -> Kept | None:
@@ -115,16 +78,12 @@ def kept_for(pool: Pool, pod: JsonObject, reservations: Iterable[Reservation]) -
     if item is None or not may_use_ranges(pool, pod):
         return None
 
-    slots = {_fixed.owner_of(slot): slot for slot in item.slots}
-    for reservation in reservations:
-        is_of_item = (reservation.pool, reservation.namespace) == (pool.name, item.spec.namespace)
-        if not (is_of_item and reservation.owner in slots):
-            continue
+    for slot, reservation in _fixed.select(reservations, pool, item.spec.namespace, item.slots):
         use = LastUse.read(reservation)
         if use.workload:
-            stateful_set = use.workload.name if use.workload.kind == _STATEFUL_SET else None
+            stateful_set = use.workload.name if use.workload.kind == "StatefulSet" else None
             if first_match(pool.fixed, reservation.namespace, use.labels, stateful_set) is item:
-                return Kept(slots[reservation.owner], use.workload)
+                return Kept(slot, use.workload)
     return None
 
 
@@ -136,7 +95,6 @@ def corrected(cluster: Cluster, reservation: Reservation) -> Reservation | None:
     holders = reservation.holders
     if not holders or LastUse.read(reservation).pod_uid in (holder.pod_uid for holder in holders):
         return None
-    pod = find_pod(cluster, reservation.namespace, holders[0].pod)
-    if pod is None or pod["metadata"]["uid"] != holders[0].pod_uid:
+    if (pod := find_holder_pod(cluster, reservation.namespace, holders[0])) is None:
         return None
     return reservation.with_annotation(LAST_USE, LastUse.of(pod).encode())

@@ -41,7 +41,7 @@ def _why_not_beside_ranges(request: AssignAddresses, pool: Pool, address: int) -
         # The title names the Network or Multus definition that the pool comes from.
         return f"{'is outside' if pool.origin else 'is in no range of'} {pool.title}"
     if address in pool.fixed_addresses:
-        return f"is a fixed address of {pool.origin or pool.title}"
+        return f"is a fixed address of {pool.object_title}"
     if any(address in subnet.withheld or address in subnet.bounds for subnet in subnets):
         return f"is excluded from {pool.title}"
     if not _class_names_addresses(request):
@@ -67,7 +67,7 @@ def _other_owner(pool: Pool, address: int, stored: Iterable[StoredPool]) -> str:
         if address in other.gateways:
             return f"is a gateway of {other.title}"
         if address in other.fixed_addresses:
-            return f"is a fixed address of {other.origin or other.title}"
+            return f"is a fixed address of {other.object_title}"
         if other.assigns(address) and not (pool.allow_overlap and other.allow_overlap):
             return f"belongs to {other.title}"
     return ""

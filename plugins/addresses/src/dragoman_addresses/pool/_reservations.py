@@ -1,11 +1,8 @@
 """The AddressReservation object: the stable addresses of one device of one owner, and the node that uses them now.
 
-An address is *stable* if its owner, such as a StatefulSet's pod, gets it again after it is recreated. The reservation's
-name follows from the owner, so the API server keeps it unique. A node becomes its *holder* by an update that names the
-version it read, so at most one node has the addresses. Each address is also an AddressBlock that belongs to the
-reservation instead of a node, which keeps every other agent from assigning it.
-
-A *lease* is the agent's record of the addresses of one device of a claim.
+The reservation's name follows from its owner, such as a StatefulSet's pod, so the API server keeps it unique. A node
+becomes its *holder* by an update that names the version it read, so at most one node has the addresses. Each address is
+also an AddressBlock that belongs to the reservation instead of a node, which keeps every other agent from assigning it.
 
 A virtual machine's reservation has a second holder during a migration. The second holder becomes the first when the
 first leaves.
@@ -26,6 +23,8 @@ from dragoman_addresses.spec import API_VERSION
 from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, ObjectKind, api_path
 from dragoman_kit.commands.kinds import RESOURCE_CLAIMS, collection_paths
 from dragoman_kit.generated import annotated
+from dragoman_kit.json_access import objects_at
+from dragoman_kit.nodes import NodeState
 from dragoman_kit.pools import ipset
 
 KIND = "AddressReservation"
@@ -291,6 +290,12 @@ def new_reservation(name: str, pool: str, namespace: str, owner: Owner, device: 
     return Reservation({"metadata": {"name": name}, "spec": spec})
 
 
+def owner_of_block(block: JsonObject) -> str:
+    """Return the name of the reservation that owns an AddressBlock, or "" for a node's block."""
+    owners = objects_at(block, "metadata", "ownerReferences")
+    return next((str(owner["name"]) for owner in owners if owner["kind"] == KIND), "")
+
+
 def read_reservation(cluster: Cluster, name: str) -> Reservation | None:
     """Read a reservation from the API server, or return None if it does not exist. Raises ``DragomanError``."""
     body = find(cluster, api_path(RESERVATIONS, name))
@@ -316,3 +321,15 @@ def find_claim(cluster: Cluster, namespace: str, name: str) -> JsonObject | None
     """Return a ResourceClaim in whichever version is served. Raises ``DragomanError``."""
     bodies = (find(cluster, api_path(path, name)) for path in collection_paths(RESOURCE_CLAIMS, namespace).values())
     return next(filter(None, bodies), None)
+
+
+def find_node(cluster: Cluster, name: str) -> NodeState | None:
+    """Return a node's state, or None if the Node is deleted. Raises ``DragomanError``."""
+    body = find(cluster, api_path("/api/v1/nodes", name))
+    return None if body is None else NodeState.of(body)
+
+
+def may_hold(cluster: Cluster, node: str) -> bool:
+    """Return whether a node may take a reservation back: it exists, and is in service. Raises ``DragomanError``."""
+    state = find_node(cluster, node)
+    return state is not None and not state.is_out_of_service

@@ -22,7 +22,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from dragoman_addresses.pool import _failover, _fixed
-from dragoman_addresses.pool._pods import find_pod
+from dragoman_addresses.pool._pods import PodRef, find_pod, ready_status
 from dragoman_addresses.pool._reservations import (
     RESERVATIONS,
     SPEC_KEY,
@@ -30,12 +30,13 @@ from dragoman_addresses.pool._reservations import (
     Holder,
     Reservation,
     find,
+    may_hold,
     random_mac,
     read_reservation,
 )
 from dragoman_addresses.pool.blocks import holder_label
 from dragoman_addresses.pool.cache import ANY_REFUSAL
-from dragoman_addresses.spec import POOLS, Pool, StoredPool, addresses_of
+from dragoman_addresses.spec import POOLS, addresses_of, valid_pool
 from dragoman_hookspecs import (
     AddressRole,
     AssignedAddresses,
@@ -47,8 +48,6 @@ from dragoman_hookspecs import (
     api_path,
 )
 from dragoman_kit.controllers import Informer, WorkQueue, warn
-from dragoman_kit.json_access import objects_at
-from dragoman_kit.nodes import NodeState
 
 NO_ROLE_KEY = "cannotStandBy"
 """Set in the state of a holder's lease that gets no role, even if its pool gets ``failoverSeconds`` later."""
@@ -120,9 +119,8 @@ class Roles:
 
     def adopt(self, lease: str, assigned: AssignedAddresses, held: Reservation) -> None:
         """Give a role to a running holder once the controller has marked its reservation for failover."""
-        can_have_role = (
-            NO_ROLE_KEY not in assigned.state and SPEC_KEY in assigned.state and not held.holders[0].instance
-        )
+        is_guest = bool(held.holders[0].instance)
+        can_have_role = SPEC_KEY in assigned.state and NO_ROLE_KEY not in assigned.state and not is_guest
         if can_have_role and lease not in self._links and _failover.read(held) is not None:
             self.add(lease, assigned)
 
@@ -227,7 +225,7 @@ class Roles:
 
         successor = _failover.successor(free)
         is_answering = report.role in (AddressRole.ACTIVE, None) and link.answer is not AddressRole.STANDBY
-        if is_answering and not successor and self._is_in_service():
+        if is_answering and not successor and may_hold(self._cluster, self._node):
             self._take(link, report, free)
             return
 
@@ -240,8 +238,9 @@ class Roles:
         pod = find_pod(self._cluster, free.namespace, report.pod_name)
         if pod is None or pod["metadata"]["uid"] != report.pod_uid or "deletionTimestamp" in pod["metadata"]:
             return
-        if (left := link.free_since + _delay(pod, successor) - now) > 0:
-            self._queue.add(link.lease, after=left)
+        remaining_delay = link.free_since + _delay(pod, successor) - now
+        if remaining_delay > 0:
+            self._queue.add(link.lease, after=remaining_delay)
         # A reservation that has lost the link's addresses has not kept them from other pods, unless they are fixed.
         elif set(free.addresses) >= set(addresses_of(link.assigned)) or self._is_wanted(free):
             self._take(link, report, free)
@@ -250,11 +249,10 @@ class Roles:
             self._report_outdated(free, report)
 
     def _report_outdated(self, reservation: Reservation, report: _Report) -> None:
-        pod = {"apiVersion": "v1", "kind": "Pod", "namespace": reservation.namespace}
-        pod |= {"name": report.pod_name, "uid": report.pod_uid}
+        pod = PodRef(reservation.namespace, report.pod_name, report.pod_uid)
         message = f"this pod's link stays muted, because AddressPool {reservation.pool} no longer has "
         message += f"{reservation.title}; recreate the pod to give it another address"
-        warn(self._cluster, pod, "StandbyOutdated", message, component=self._driver)
+        warn(self._cluster, pod.reference, "StandbyOutdated", message, component=self._driver)
 
     def _take(self, link: _Link, report: _Report, reservation: Reservation) -> None:
         holder = Holder(
@@ -285,19 +283,14 @@ class Roles:
         self._changed(link.lease)
 
     def _is_wanted(self, reservation: Reservation) -> bool:
-        body = find(self._cluster, api_path(POOLS, reservation.pool))
-        pool = StoredPool.of(body).pool if body else None
-        return isinstance(pool, Pool) and _fixed.is_wanted(reservation, pool)
-
-    def _is_in_service(self) -> bool:
-        node = find(self._cluster, api_path("/api/v1/nodes", self._node))
-        return bool(node and not NodeState.of(node).is_out_of_service)
+        pool = valid_pool(find(self._cluster, api_path(POOLS, reservation.pool)))
+        return pool is not None and _fixed.is_wanted(reservation, pool)
 
 
 def _delay(pod: JsonObject, successor: str) -> float:
     """Return for how many seconds a standby leaves a free reservation to the others."""
     if successor == pod["metadata"]["uid"]:
         return 0.0
-    conditions = objects_at(pod, "status", "conditions")
-    is_ready = any(each.get("type") == "Ready" and each.get("status") == "True" for each in conditions)
-    return (_SUCCESSOR_DELAY if successor else 0.0) + (0.0 if is_ready else _UNREADY_DELAY)
+    for_successor = _SUCCESSOR_DELAY if successor else 0.0
+    for_ready_pods = 0.0 if ready_status(pod) == "True" else _UNREADY_DELAY
+    return for_successor + for_ready_pods

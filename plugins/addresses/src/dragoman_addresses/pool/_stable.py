@@ -26,7 +26,7 @@ from dragoman_addresses.pool._identity import Identity
 from dragoman_addresses.pool._ip_pools import IpPoolReader
 from dragoman_addresses.pool._ipam_claims import check_one_interface, check_user, inherit_restored, is_migration
 from dragoman_addresses.pool._matching import LAST_USE
-from dragoman_addresses.pool._pods import has_pod
+from dragoman_addresses.pool._pods import find_holder_pod
 from dragoman_addresses.pool._reservations import (
     FIXED,
     MACHINE_INSTANCE,
@@ -36,7 +36,7 @@ from dragoman_addresses.pool._reservations import (
     STATE_KEY,
     Holder,
     Reservation,
-    find,
+    may_hold,
     read_reservation,
 )
 from dragoman_addresses.pool._roles import Roles
@@ -58,7 +58,6 @@ from dragoman_hookspecs import (
     api_path,
 )
 from dragoman_kit.controllers import Informer, WorkQueue
-from dragoman_kit.nodes import NodeState
 from dragoman_kit.pools import ipset, kinds
 
 _NOT_SET_UP = (HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN, HTTPStatus.UNPROCESSABLE_ENTITY)
@@ -472,7 +471,8 @@ class StableAddresses:
         """Remove a holder whose lease has ended, once no pod can have the addresses."""
         # A lease that this agent has not released itself may have been lost from the ledger while its pod still runs.
         may_be_lost = holder.lease not in self._ended and holder.lease not in self._leases
-        if self._is_in_a_pod(reservation) or (may_be_lost and has_pod(self._cluster, reservation.namespace, holder)):
+        namespace = reservation.namespace
+        if self._is_in_a_pod(reservation) or (may_be_lost and find_holder_pod(self._cluster, namespace, holder)):
             self._queue.add(reservation.name, after=_RECHECK_SECONDS)
             return
 
@@ -511,9 +511,8 @@ class StableAddresses:
         if reservation is None and SPEC_KEY in answer.state:
             reservation = Reservation({"metadata": {"name": name}, "spec": answer.state[SPEC_KEY]})
 
-        node = find(self._cluster, api_path("/api/v1/nodes", self._node))
+        is_in_service = may_hold(self._cluster, self._node)
         is_free = reservation is not None and not (reservation.holders or reservation.deleted)
-        is_in_service = bool(node and not NodeState.of(node).is_out_of_service)
         if reservation and is_free and is_in_service:
             holder = Holder(node=self._node, lease=lease, pod="", pod_uid="", label=self._label)
             reservation.with_holders([holder]).write(self._cluster)

@@ -6,10 +6,10 @@ A standby writes nothing, so any number can start. ``_roles`` takes the reservat
 import threading
 from dataclasses import replace
 
-from dragoman_addresses.pool import _fixed, _standby_rules
+from dragoman_addresses.pool import _fixed, _standby_rules, _workloads
 from dragoman_addresses.pool._choices import Choices
 from dragoman_addresses.pool._identity import Identity
-from dragoman_addresses.pool._pods import StartingPods, find_pod
+from dragoman_addresses.pool._pods import StartingPods, find_holder_pod
 from dragoman_addresses.pool._reservations import SPEC_KEY, STATE_KEY, Holder, Reservation, random_mac, read_reservation
 from dragoman_addresses.pool._roles import NO_ROLE_KEY, Roles
 from dragoman_addresses.pool._stable import StableAddresses
@@ -42,12 +42,13 @@ class Standbys:
         try:
             held = self._stable.assign(request, identity, pool, choices)
         except AddressUnavailable as busy:
-            if _fixed.vacate(self._cluster, identity, pool, request.lease.id):
-                answer = self._with_role(request, identity, pool, self._stable.assign(request, identity, pool, choices))
-            else:
+            if not _fixed.vacate(self._cluster, identity, pool, request.lease.id):
                 answer = self._stand_by(request, identity, pool, busy)
-        else:
-            answer = self._with_role(request, identity, pool, held)
+                self._stable.record(request.lease.id, answer)
+                return answer
+            held = self._stable.assign(request, identity, pool, choices)
+
+        answer = self._with_role(request, identity, pool, held)
         self._stable.record(request.lease.id, answer)
         return answer
 
@@ -82,7 +83,7 @@ class Standbys:
         if slot is None or request.lease.assigned or not _is_movable(identity, pool):
             raise busy
         pod = self._pods.find(request)
-        if pod is None or not (pool.failover_seconds or _standby_rules.is_of_deployment(pod)):
+        if pod is None or not (pool.failover_seconds or _workloads.deployment_of(pod)):
             raise busy
         stored = read_reservation(self._cluster, identity.blank.name)
         if stored is None or len(stored.holders) != 1:
@@ -124,8 +125,8 @@ class Standbys:
         return answer
 
     def _is_rolling_update(self, stored: Reservation, holder: Holder, pod: JsonObject) -> bool:
-        old = find_pod(self._cluster, stored.namespace, holder.pod)
-        return old is not None and old["metadata"]["uid"] == holder.pod_uid and _standby_rules.is_replaced_by(old, pod)
+        old = find_holder_pod(self._cluster, stored.namespace, holder)
+        return old is not None and _workloads.is_replaced_by(old, pod)
 
 
 def _with_obstacle(busy: AddressUnavailable, obstacle: str) -> AddressUnavailable:
@@ -157,10 +158,9 @@ def _obstacle(request: AssignAddresses, identity: Identity, pod: JsonObject) -> 
     if obstacle := _standby_rules.pod_obstacle(pod, identity.fixed) or request.muting_obstacle:
         return obstacle
     if not identity.is_only_fixed_link:
-        return "it has fixed addresses on several links"
-    if parameters.mac or parameters.requested_addresses:
-        return f"its link has the parameter {'mac' if parameters.mac else 'requestedAddresses'}"
-    return ""
+        return _standby_rules.SEVERAL_LINKS
+    has_mac, requests_addresses = bool(parameters.mac), bool(parameters.requested_addresses)
+    return _standby_rules.parameter_obstacle(has_mac=has_mac, requests_addresses=requests_addresses)
 
 
 def _shares_parent(request: AssignAddresses) -> bool:

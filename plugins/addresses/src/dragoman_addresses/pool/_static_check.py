@@ -8,7 +8,7 @@ from http import HTTPStatus
 
 from dragoman_addresses import _static
 from dragoman_addresses.pool._reservations import find
-from dragoman_addresses.spec import API_VERSION, POOLS, Pool, StoredPool
+from dragoman_addresses.spec import API_VERSION, POOLS, Pool, valid_pool
 from dragoman_hookspecs import ApiRefused, CheckAddresses, Cluster, DeviceError
 from dragoman_kit.json_access import objects_at
 
@@ -54,7 +54,7 @@ def _valid_pools(cluster: Cluster) -> list[Pool]:
             f"cannot compare the static addresses with the AddressPools ({error}); allow the agent to list "
             "addresspools, or set pluginConfigs.addressPools.enabled to false if the cluster uses none"
         ) from error
-    return [stored.pool for stored in map(StoredPool.of, bodies) if isinstance(stored.pool, Pool)]
+    return list(filter(None, map(valid_pool, bodies)))
 
 
 def _has_link(name: str) -> bool:

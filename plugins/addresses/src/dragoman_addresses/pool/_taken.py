@@ -34,7 +34,7 @@ class TakenAddresses:
 
     def add(self, pool: Pool, macs: Mapping[str, str]) -> None:
         """Note the MAC that has answered for each of these addresses of the pool."""
-        source, until = pool.origin or pool.title, self._clock() + AVOID_SECONDS
+        source, until = pool.object_title, self._clock() + AVOID_SECONDS
         with self._lock:
             for address, mac in macs.items():
                 self._answers[ipset.number(address, pool.network)] = _Answer(mac, pool.name, source, until)

@@ -7,26 +7,12 @@ neither the size of a namespace nor the number of standbys, and a cluster withou
 import threading
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import NamedTuple
 
-from dragoman_addresses.pool._pods import find_pod, has_ended
+from dragoman_addresses.pool._pods import PodRef, find_pod, has_ended, ready_status
 from dragoman_addresses.pool.cache import ANY_REFUSAL
 from dragoman_hookspecs import Cluster, JsonObject, api_path
 from dragoman_kit.controllers import Informer
 from dragoman_kit.json_access import object_at, objects_at, text_at
-
-
-class PodRef(NamedTuple):
-    """One pod. Another may get its name."""
-
-    namespace: str
-    name: str
-    uid: str
-
-    @property
-    def reference(self) -> JsonObject:
-        """It as the subject of an event."""
-        return {"apiVersion": "v1", "kind": "Pod", "namespace": self.namespace, "name": self.name, "uid": self.uid}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -46,10 +32,9 @@ class PodState:
             return cls()
 
         is_terminating = "deletionTimestamp" in body["metadata"]
-        conditions = {each.get("type"): each.get("status") for each in objects_at(body, "status", "conditions")}
         restarted = (each for each in objects_at(body, "status", "containerStatuses") if each.get("restartCount"))
         return cls(
-            is_ready=conditions.get("Ready") == "True" and not is_terminating,
+            is_ready=ready_status(body) == "True" and not is_terminating,
             is_terminating=is_terminating,
             is_crashing=any("running" not in object_at(container, "state") for container in restarted),
             created=text_at(body, "metadata", "creationTimestamp"),

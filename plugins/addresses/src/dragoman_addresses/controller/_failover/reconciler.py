@@ -12,15 +12,15 @@ from dataclasses import dataclass, field
 from prometheus_client import Metric
 
 from dragoman_addresses.controller._failover import rules
-from dragoman_addresses.controller._failover.pods import HolderPods, PodRef, read_pod
+from dragoman_addresses.controller._failover.pods import HolderPods, read_pod
 from dragoman_addresses.controller._failover.reports import Reports
 from dragoman_addresses.controller._failover.rules import Cause, FailureTimer, HolderState, Standby
 from dragoman_addresses.controller._link_roles import FixedLink, fixed_links, link_of
 from dragoman_addresses.controller._shutdown import read_node
-from dragoman_addresses.controller._watches import ClaimRecord, NodeRecord, PoolRecord, Watches
+from dragoman_addresses.controller._watches import ClaimRecord, NodeRecord, PoolRecord, Watches, pool_of
 from dragoman_addresses.pool import _failover, _fixed
+from dragoman_addresses.pool._pods import PodRef
 from dragoman_addresses.pool._reservations import FIXED, Reservation, find_claim
-from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import Cluster, Context
 from dragoman_kit.controllers import Index, WorkQueue
 from dragoman_kit.nodes import NodeState
@@ -97,8 +97,9 @@ class Failovers:
             self.queue.add(name)
 
     def _pool_changed(self, pool: str, old: PoolRecord | None, new: PoolRecord | None) -> None:
-        before, now = ((_failover_seconds(each), each and each.body.get("spec")) for each in (old, new))
-        if before != now and (before[0] or now[0]):
+        old_seconds, new_seconds = _failover_seconds(old), _failover_seconds(new)
+        old_spec, new_spec = (record and record.body.get("spec") for record in (old, new))
+        if (old_seconds or new_seconds) and (old_seconds, old_spec) != (new_seconds, new_spec):
             for name, reservation in self._watches.reservations.snapshot().items():
                 if reservation.pool == pool:
                     self._reservation_changed(name, None, reservation)
@@ -120,8 +121,9 @@ class Failovers:
 
         links = [link for claim in self._claims.get(name) for link in claim.fixed_links if link.reservation == name]
         seconds = self._seconds_for(reservation, links)
-        if (_failover.read(reservation) is not None) != bool(seconds):
-            self._tell_holder(reservation, links, fails_over=bool(seconds))
+        is_marked = _failover.read(reservation) is not None
+        if is_marked != bool(seconds):
+            self._mark_for_failover(reservation, links, fails_over=bool(seconds))
         if not seconds:
             self._forget(name)
             return
@@ -141,17 +143,16 @@ class Failovers:
 
     def _seconds_for(self, reservation: Reservation, links: Sequence[FixedLink]) -> int:
         """Return the ``failoverSeconds`` of a reservation, or 0 if it does not fail over."""
-        record = self._watches.pools.get(reservation.pool)
-        pool = record.stored.pool if record else None
+        pool = pool_of(self._watches.pools.get(reservation.pool))
         can_migrate = any(holder.instance for holder in reservation.holders)
-        if not isinstance(pool, Pool) or not pool.failover_seconds or can_migrate:
+        if pool is None or not pool.failover_seconds or can_migrate:
             return 0
         items = (item for item in pool.fixed if item.allows_standby and item.spec.namespace == reservation.namespace)
         has_item = any(_fixed.owner_of(item.slots[0]) == reservation.owner for item in items)
         # Running standbys outlast an edit of their item.
         return pool.failover_seconds if has_item or any(link.is_standby for link in links) else 0
 
-    def _tell_holder(self, reservation: Reservation, links: Sequence[FixedLink], *, fails_over: bool) -> None:
+    def _mark_for_failover(self, reservation: Reservation, links: Sequence[FixedLink], *, fails_over: bool) -> None:
         """Add or remove the annotation from which a running holder learns whether its address fails over."""
         # A write in the middle of a prepare would fail that, and so delay the pod.
         is_prepared = bool(reservation.holders and link_of(reservation.holders[0], links))
@@ -181,7 +182,8 @@ class Failovers:
         """Wait for the holder to fail for long enough, and then keep the best standby named as its successor."""
         name, holder = reservation.name, reservation.holders[0]
         own = link_of(holder, links)
-        pod = PodRef(reservation.namespace, *((own.pod, own.pod_uid) if own else (holder.pod, holder.pod_uid)))
+        reported = own or holder
+        pod = PodRef(reservation.namespace, reported.pod, reported.pod_uid)
         standbys = [link for link in links if link.is_standby and link.pod_uid != pod.uid]
         if not (standbys and pod.name):
             self._pods.forget(name)
@@ -238,11 +240,11 @@ class Failovers:
     def _read_standbys(self, reservation: Reservation, tracked: _Tracked, links: Sequence[FixedLink]) -> list[Standby]:
         """Read the pods of the present successor, and of some other standbys that could take over."""
         named, retried_before = _failover.successor(reservation), time.monotonic() - _RETRY_SECONDS
-        resting = {uid for uid, since in tracked.missed.items() if since > retried_before} - {named}
+        recently_missed = {uid for uid, since in tracked.missed.items() if since > retried_before} - {named}
         usable = [
             link
             for link in links
-            if link.works and link.pod_uid not in resting and rules.is_node_ready(self._cached_node(link.node))
+            if link.works and link.pod_uid not in recently_missed and rules.is_node_ready(self._cached_node(link.node))
         ]
         random.shuffle(usable)
         usable.sort(key=lambda link: link.pod_uid != named)
@@ -294,4 +296,5 @@ class Failovers:
 
 
 def _failover_seconds(record: PoolRecord | None) -> int:
-    return record.stored.pool.failover_seconds if record and isinstance(record.stored.pool, Pool) else 0
+    pool = pool_of(record)
+    return pool.failover_seconds if pool else 0

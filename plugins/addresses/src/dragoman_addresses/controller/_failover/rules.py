@@ -94,9 +94,9 @@ class FailureTimer:
                 self._recovered_at = now
             return None
 
-        has_recovered = self._recovered_at is not None and not (
-            self._has_crashed and now - self._recovered_at < recovery
-        )
+        has_recovered = self._recovered_at is not None
+        if self._recovered_at is not None and self._has_crashed:
+            has_recovered = now - self._recovered_at >= recovery
         if self._failed_at is None or has_recovered:
             self._failed_at, self._has_crashed = now, False
         self._recovered_at = None

@@ -8,7 +8,7 @@ waits for the old one's address, and the rollout never finishes.
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Final
 
-from dragoman_addresses import _fixed_notes
+from dragoman_addresses._fixed_commands import notes
 from dragoman_addresses._pod_links import KINDS, PodLink, Sources, standby_obstacle
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import ConfigWarning, Fault, JsonObject, RegisterChecks
@@ -17,14 +17,14 @@ from dragoman_kit.json_access import list_at, object_at, text_at
 from dragoman_kit.pools.fixed import FixedItem, first_match, ignored_items
 
 _SOURCES: Final = rf"""kind["']?\s*:\s*["']?({"|".join(kind.kind for kind in KINDS)})\b"""
-_LASTING: Final = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet")
+_LONG_RUNNING: Final = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet")
 """The kinds whose pods do not end by themselves, so that a pod which waits for an address waits for ever."""
 
 
 def register(request: RegisterChecks, pools: Callable[[], Mapping[str, Pool]]) -> None:
     """Register the check of workloads. ``pools`` returns the valid pools, once their own check has run."""
     sources = Sources()
-    notes: list[str] = []
+    found_notes: list[str] = []
 
     def remember(bodies: Sequence[JsonObject]) -> list[list[Fault]]:
         sources.add(bodies)
@@ -32,17 +32,17 @@ def register(request: RegisterChecks, pools: Callable[[], Mapping[str, Pool]]) -
 
     def check(workloads: Sequence[JsonObject]) -> list[list[Fault]]:
         with_fixed = {name: pool for name, pool in pools().items() if pool.fixed}
-        notes.extend(_fixed_notes.notes(workloads, sources, with_fixed))
+        found_notes.extend(notes.find(workloads, sources, with_fixed))
         return [list(stalls(workload, sources, with_fixed)) for workload in workloads]
 
     request.add_matching(_SOURCES, remember)
     request.add("*", "*", check)
-    request.add_notes(lambda: notes)
+    request.add_notes(lambda: found_notes)
 
 
 def stalls(workload: JsonObject, sources: Sources, pools: Mapping[str, Pool]) -> Iterator[ConfigWarning]:
     """Yield why some pods of a workload could never start, or would miss their fixed addresses."""
-    if not pools or workload.get("kind") not in _LASTING or object_at(workload, "metadata").get("ownerReferences"):
+    if not pools or workload.get("kind") not in _LONG_RUNNING or object_at(workload, "metadata").get("ownerReferences"):
         return
     for template in pod_templates(workload):
         links = sources.links(template.body, text_at(workload, "metadata", "namespace"))
@@ -102,7 +102,7 @@ def _skipped_slots(
     if (first_beyond := max(start, len(item.slots))) < start + template.count:
         name = item.spec.stateful_set
         text = (
-            f"pod {name}-{first_beyond} gets no fixed address of {pool.origin or pool.title}, because the list begins "
+            f"pod {name}-{first_beyond} gets no fixed address of {pool.object_title}, because the list begins "
             f"with {item.slots[0]} for {name}-0; list one for each ordinal from 0 to {start + template.count - 1}"
         )
         yield ConfigWarning("spec.ordinals.start", text)
@@ -112,7 +112,7 @@ def _stall(template: PodTemplate, item: FixedItem, pool: Pool, obstacle: str) ->
     """Yield why pods that do not stand by would wait for ever. ``obstacle`` is why they could not, or ""."""
     slots = len(item.slots)
     what = f"the fixed address {item.slots[0]}" if slots == 1 else f"the {slots} fixed addresses"
-    what = f"{what} of {pool.origin or pool.title}"
+    what = f"{what} of {pool.object_title}"
     why = obstacle and f"it cannot stand by, because {obstacle}"
     failover = ""
     if obstacle and pool.failover_seconds:

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 
 from dragoman_addresses._pod_links import Sources
+from dragoman_addresses.pool._workloads import JOB_NAME_LABELS
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.commands.workloads import BUILT_IN, PodTemplate, pod_templates
@@ -16,7 +17,7 @@ from dragoman_kit.pools.fixed import FixedItem, first_match
 from dragoman_kit.pools.replicas import replica_of
 from dragoman_kit.wording import some
 
-_JOB_LABELS: Final = ("job-name", "batch.kubernetes.io/job-name", "batch.kubernetes.io/job-completion-index")
+_JOB_LABELS: Final = (*JOB_NAME_LABELS, "batch.kubernetes.io/job-completion-index")
 _ADDED_LABELS: Final = {
     "Deployment": ("pod-template-hash",),
     "StatefulSet": ("statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index", "controller-revision-hash"),
@@ -50,7 +51,7 @@ class _Pods(NamedTuple):
         return first_match([item], spec.namespace, added | self.labels, self.set_name) is item
 
 
-def notes(workloads: Sequence[JsonObject], sources: Sources, pools: Mapping[str, Pool]) -> Iterator[str]:
+def find(workloads: Sequence[JsonObject], sources: Sources, pools: Mapping[str, Pool]) -> Iterator[str]:
     """Yield the notes on these pools, which all have items."""
     if not pools:
         return
@@ -74,7 +75,9 @@ def notes(workloads: Sequence[JsonObject], sources: Sources, pools: Mapping[str,
 def _pods_of(workload: JsonObject) -> Iterator[_Pods]:
     kind, name = str(workload.get("kind")), text_at(workload, "metadata", "name")
     replica = replica_of(workload) if kind == "Pod" else None
-    set_name = name if kind == "StatefulSet" else replica.set_name if replica else None
+    set_name = replica.set_name if replica else None
+    if kind == "StatefulSet":
+        set_name = name
     for template in pod_templates(workload):
         pods = _Pods(workload, template, kind, name, set_name)
         # These kinds require labels, so a manifest without any is a patch.
@@ -87,7 +90,7 @@ def _unmatched(pool: Pool, item: FixedItem, seen: Sequence[_Pods]) -> str:
     owners = [pods for pods in seen if not object_at(pods.workload, "metadata").get("ownerReferences")]
     names = some(sorted({f"{pods.kind} {pods.name}" for pods in owners or seen}))
     return (
-        f"{pool.origin or pool.title} fixes {addresses} for {item.users}, which matches none of that namespace's "
+        f"{pool.object_title} fixes {addresses} for {item.users}, which matches none of that namespace's "
         f"workloads here ({names}); if one of them is meant, correct the item or the pods' labels"
     )
 
@@ -95,22 +98,20 @@ def _unmatched(pool: Pool, item: FixedItem, seen: Sequence[_Pods]) -> str:
 def _beyond_list(pool: Pool, item: FixedItem, matching: Sequence[_Pods], sources: Sources) -> Iterator[str]:
     """Yield a note if replicas on the pool have ordinals for which the item lists no address."""
     namespace, name = item.spec.namespace, item.spec.stateful_set
-    sets = [pods for pods in matching if pods.kind == "StatefulSet"]
-    count = max(
-        (
-            _replicas(pods)
-            for pods in sets or matching
-            if name
-            and first_match(pool.fixed, namespace, pods.labels, pods.set_name) is item
-            and pool.name in sources.links(pods.template.body, text_at(pods.workload, "metadata", "namespace"))
-        ),
-        default=0,
-    )
+    if not name:
+        return
+    stateful_sets = [pods for pods in matching if pods.kind == "StatefulSet"]
+    count = 0
+    for pods in stateful_sets or matching:
+        links = sources.links(pods.template.body, text_at(pods.workload, "metadata", "namespace"))
+        if pool.name in links and first_match(pool.fixed, namespace, pods.labels, pods.set_name) is item:
+            count = max(count, _replicas(pods))
+
     if count > (listed := len(item.slots)):
         last = f"{name}-{count - 1}"
         beyond = f"pod {last} gets" if count == listed + 1 else f"pods {name}-{listed} to {last} get"
         yield (
-            f"{pool.origin or pool.title} fixes addresses for {listed} of the {count} replicas of {namespace}/{name}, "
+            f"{pool.object_title} fixes addresses for {listed} of the {count} replicas of {namespace}/{name}, "
             f"so {beyond} an ordinary one; unless that is intended, list an address for each replica"
         )
 

@@ -1,32 +1,52 @@
-"""Adds to ``dragoman explain`` which fixed address a running pod has, lacks or stands by for."""
+"""Adds to ``dragoman explain`` which fixed address a pod has, lacks or stands by for.
+
+``_waiting_pods`` finds out why a pod waits for one.
+"""
 
 from collections.abc import Iterator, Sequence
 
 from dragoman_addresses import _waiting_pods
-from dragoman_addresses._down_nodes import down_nodes
-from dragoman_addresses.claims import Usage, usages
+from dragoman_addresses._lookups import down_nodes, usages_in
+from dragoman_addresses.claims import Usage, named_pools, usages
 from dragoman_addresses.controller import _missed_addresses
 from dragoman_addresses.pool import _jobs
-from dragoman_addresses.pool._diagnosis import State
+from dragoman_addresses.pool._diagnosis import WaitState
 from dragoman_addresses.pool._fixed import slots_of
+from dragoman_addresses.pool._pods import ready_status
 from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, Reservation
-from dragoman_addresses.spec import Pool
-from dragoman_hookspecs import AddressRole, Cause, ExplainSubject, Fact, JsonObject, ObjectReader
-from dragoman_kit.commands.kinds import RESOURCE_CLAIMS
+from dragoman_addresses.spec import Pool, valid_pool
+from dragoman_hookspecs import AddressRole, Cause, ExplainSubject, Fact, ObjectReader
+from dragoman_kit.commands.kinds import ADDRESS_POOLS
 from dragoman_kit.commands.reader import once_per_reader
-from dragoman_kit.json_access import objects_at
+from dragoman_kit.json_access import object_at
 from dragoman_kit.pools import ipset
-from dragoman_kit.pools.fixed import Slot
 from dragoman_kit.wording import some
 
 
-def explain(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]) -> Iterator[Cause | Fact]:
-    """Yield what a pool's fixed addresses mean for a pod that has these addresses from it."""
-    yield from _of_role(request, pool, assigned)
-    yield from _of_running(request, pool, slots_of(pool, request.subject), assigned)
+def explain(request: ExplainSubject) -> Iterator[Cause | Fact]:
+    """Yield what the fixed addresses of its pools mean for a pod."""
+    names = {name for claim in request.claims for name in named_pools(claim)}
+    if request.subject["kind"] != "Pod" or not names:
+        return
+
+    own = [usage for claim in request.claims for usage in usages(claim)]
+    pools = _pools_with_fixed(request.nearby)
+    for pool in (pools[name] for name in sorted(names & pools.keys())):
+        assigned = [usage for usage in own if usage.pool == pool.name]
+        if why := _why_ordinary(request, pool, assigned):
+            yield Fact(text=f"it gets an ordinary address of {pool.object_title}, because {why}")
+        elif assigned:
+            yield from _explain_role(request, pool, assigned)
+            yield from _explain_addresses(request, pool, assigned)
 
 
-def why_ranges(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]) -> str:
+@once_per_reader
+def _pools_with_fixed(objects: ObjectReader) -> dict[str, Pool]:
+    bodies = (body for body in objects.list(ADDRESS_POOLS) or () if object_at(body, "spec").get("fixed"))
+    return {pool.name: pool for pool in map(valid_pool, bodies) if pool}
+
+
+def _why_ordinary(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]) -> str:
     """Return why a Job's or an ownerless pod is not to have the address of the item that matches it, or ""."""
     has_fixed = any(usage.address in pool.fixed_addresses for usage in assigned)
     if has_fixed or not _jobs.may_use_ranges(pool, request.subject):
@@ -41,21 +61,16 @@ def why_ranges(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]) -
     return "the fixed one is newer than this pod, or is kept for a workload that has had it last" if assigned else ""
 
 
-@once_per_reader
-def _pooled(objects: ObjectReader, namespace: str) -> list[Usage]:
-    claims = objects.list(RESOURCE_CLAIMS, namespace) or ()
-    return [usage for claim in claims for usage in usages(claim) if usage.pool]
-
-
-def _of_role(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]) -> Iterator[Cause | Fact]:
+def _explain_role(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]) -> Iterator[Cause | Fact]:
     """Yield why a pod's link is muted, or who stands by for its addresses. Such pods are all in one namespace."""
     own = assigned[0]
     if request.stuck or not (own.role or own.address in pool.fixed_addresses):
         return
     addresses = " and ".join(str(ipset.ip(usage.address)) for usage in assigned if usage.interface == own.interface)
     # The old pod of an update has no role. Few such pods have a standby, so that is worth no costly list.
-    of_namespace = _pooled(request.objects if own.role else request.nearby, own.namespace)
-    others = [usage for usage in of_namespace if usage.address == own.address and usage.pod_uid != own.pod_uid]
+    of_namespace = usages_in(request.objects if own.role else request.nearby, own.namespace)
+    of_address = (usage for usage in of_namespace if usage.pool and usage.address == own.address)
+    others = [usage for usage in of_address if usage.pod_uid != own.pod_uid]
 
     if own.role is AddressRole.UNCONFIRMED:
         yield Cause(
@@ -80,12 +95,13 @@ def _standby(request: ExplainSubject, pool: Pool, own: Usage, addresses: str, ot
 
     text += f" while pod {holder.namespace}/{holder.pod} on node {holder.node} has that"
     wait = _waiting_pods.diagnosis(request).of_fixed(pool, slots_of(pool, request.subject))
-    if wait and wait.state is State.OLD_POD and _is_unready(request.subject):
+    if wait and wait.state is WaitState.OLD_POD and ready_status(request.subject) == "False":
         advice = "that old pod ends only once this one is ready; if this one needs the link to become ready"
         return Cause(text=text, advice=f"{advice}, {wait.advice}")
     # With failover, the controller moves the address from a node that is down or deleted.
-    is_on_lost_node = wait and wait.state in (State.NODE_DOWN, State.NODE_DELETED) and not pool.failover_seconds
-    if wait and (is_on_lost_node or wait.state is State.NOT_ENTITLED):
+    has_lost_node = wait and wait.state in (WaitState.NODE_DOWN, WaitState.NODE_DELETED)
+    stays_on_lost_node = has_lost_node and not pool.failover_seconds
+    if wait and (stays_on_lost_node or wait.state is WaitState.NOT_ENTITLED):
         return Cause(text=f"{own.interface} is a standby, and passes no packets while {wait.text}", advice=wait.advice)
     advice = "nothing: a standby takes over when that pod has ended"
     if pool.failover_seconds:
@@ -93,20 +109,14 @@ def _standby(request: ExplainSubject, pool: Pool, own: Usage, addresses: str, ot
     return Cause(text=text, advice=advice)
 
 
-def _is_unready(pod: JsonObject) -> bool:
-    conditions = objects_at(pod, "status", "conditions")
-    return any((each.get("type"), each.get("status")) == ("Ready", "False") for each in conditions)
-
-
-def _of_running(
-    request: ExplainSubject, pool: Pool, slots: Sequence[Slot], assigned: Sequence[Usage]
-) -> Iterator[Cause | Fact]:
-    title = pool.origin or pool.title
+def _explain_addresses(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]) -> Iterator[Cause | Fact]:
+    """Yield whether a running pod has the addresses of its item, or those of another pod's item."""
+    title, slots = pool.object_title, slots_of(pool, request.subject)
     interfaces = {usage.address: usage.interface for usage in assigned}
     if slot := next((slot for slot in slots if interfaces.keys() >= set(slot.addresses)), None):
         yield Fact(text=f"{title} fixes {slot} for this pod", interface=interfaces[slot.addresses[0]])
     elif slots:
-        # ``why_ranges`` has dealt with the rule for Jobs, so the reservations only refine the advice.
+        # ``_why_ordinary`` has dealt with the rule for Jobs, so the reservations only refine the advice.
         reservations = map(Reservation, request.objects.list(ADDRESS_RESERVATIONS) or ())
         if missed := _missed_addresses.missed_address(pool, request.subject, assigned, reservations):
             yield Cause(text=missed.text("this pod"), advice=missed.advice, reason=_missed_addresses.REASON)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping
 from typing import Final
 
-from dragoman_addresses import _fixed_checks
+from dragoman_addresses._fixed_commands import checks
 from dragoman_addresses._pod_links import read_sources
 from dragoman_addresses.claims import usages
 from dragoman_addresses.spec import Pool
@@ -24,7 +24,7 @@ _WORKLOADS: Final = (
 def consequences(old: Pool | None, new: Pool, objects: ObjectReader) -> Iterator[str]:
     """Yield what follows from the change of a pool's fixed addresses. ``old`` is None for a new pool."""
     before, after = _users(old), _users(new)
-    title = new.origin or new.title
+    title = new.object_title
     if lost := [_text(slot, user) for slot, user in before.items() if after.get(slot) != user]:
         yield f"{title} no longer fixes {some(lost)}; a running pod keeps its address until it ends"
     gained = {slot: user for slot, user in after.items() if before.get(slot) != user}
@@ -58,5 +58,5 @@ def _stalls(pool: Pool, objects: ObjectReader) -> Iterator[str]:
         for kind in _WORKLOADS:
             for body in objects.list(kind, namespace) or ():
                 workload = {"apiVersion": kind.api_version, "kind": kind.kind} | body
-                for stall in _fixed_checks.stalls(workload, sources, {pool.name: pool}):
+                for stall in checks.stalls(workload, sources, {pool.name: pool}):
                     yield f"{kind.kind} {namespace}/{body['metadata']['name']}: {stall.message}"

@@ -10,11 +10,12 @@ from typing import Final, NamedTuple
 
 from dragoman_addresses._missing_pools import pools_in_use
 from dragoman_addresses.claims import Usage, named_pools, unreported_nodes, usages
-from dragoman_addresses.controller._missed_addresses import is_of_job, missed_address
+from dragoman_addresses.controller._missed_addresses import missed_address
 from dragoman_addresses.pool._fixed import item_of
 from dragoman_addresses.pool._pods import has_ended
 from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, FIXED, Reservation
-from dragoman_addresses.spec import Pool, StoredPool
+from dragoman_addresses.pool._workloads import is_of_job
+from dragoman_addresses.spec import Pool, valid_pool
 from dragoman_hookspecs import Cause, ExplainStatus, JsonObject, ObjectReader
 from dragoman_kit.commands.kinds import PODS, RESOURCE_CLAIMS
 from dragoman_kit.commands.reader import once_per_reader
@@ -26,7 +27,7 @@ _MAX_NOTES: Final = 20
 """Of each of the two kinds."""
 
 
-class _Member(NamedTuple):
+class _PoolPod(NamedTuple):
     """A pod with addresses from a pool that has an item for its namespace."""
 
     pod: JsonObject
@@ -36,25 +37,25 @@ class _Member(NamedTuple):
 def notes(request: ExplainStatus) -> Iterator[Cause]:
     """Yield the notes. Beside an agent, which may not list claims, it yields none."""
     bodies = () if request.is_local else pools_in_use(request.objects) or ()
-    stored = (StoredPool.of(body).pool for body in bodies if object_at(body, "spec").get("fixed"))
-    pools = {pool.name: pool for pool in stored if isinstance(pool, Pool) and not pool.retired}
+    with_fixed = (valid_pool(body) for body in bodies if object_at(body, "spec").get("fixed"))
+    pools = {pool.name: pool for pool in with_fixed if pool and not pool.retired}
     if not pools:
         return
 
-    members = _members(request, pools)
+    members = _pods_by_pool(request, pools)
     missed = (note for name, own in members.items() for note in _missed(request.objects, pools[name], own))
-    yield from _first(missed, "more pods that lack their fixed address")
+    yield from _limited(missed, "more pods that lack their fixed address")
     unused = (note for name, own in members.items() for note in _unused(request, pools[name], own))
-    yield from _first(unused, "more items of fixed whose addresses no pod has")
+    yield from _limited(unused, "more items of fixed whose addresses no pod has")
 
 
-def _first(all_notes: Iterator[Cause], rest: str) -> Iterator[Cause]:
+def _limited(all_notes: Iterator[Cause], rest: str) -> Iterator[Cause]:
     yield from itertools.islice(all_notes, _MAX_NOTES)
     if count := sum(1 for _ in all_notes):
         yield Cause(text=f"{rest}: {count}", advice="dragoman explain network NAME lists the items")
 
 
-def _members(request: ExplainStatus, pools: Mapping[str, Pool]) -> dict[str, list[_Member]]:
+def _pods_by_pool(request: ExplainStatus, pools: Mapping[str, Pool]) -> dict[str, list[_PoolPod]]:
     """Return the pods that the request asks about and that have their links, by pool."""
     places = {(pool.name, item.spec.namespace) for pool in pools.values() for item in pool.fixed}
     namespaces = {namespace for _, namespace in places}
@@ -69,7 +70,7 @@ def _members(request: ExplainStatus, pools: Mapping[str, Pool]) -> dict[str, lis
             if (usage.pool, usage.namespace) in places and request.node in ("", usage.node):
                 by_pod[usage.pod_uid].append(usage)
 
-    members: defaultdict[str, list[_Member]] = defaultdict(list)
+    members: defaultdict[str, list[_PoolPod]] = defaultdict(list)
     for namespace in sorted({own[0].namespace for own in by_pod.values()}):
         for pod in request.objects.list(PODS, namespace) or ():
             uid = text_at(pod, "metadata", "uid")
@@ -78,11 +79,11 @@ def _members(request: ExplainStatus, pools: Mapping[str, Pool]) -> dict[str, lis
             for name in sorted({usage.pool for usage in by_pod.get(uid, ()) if usage.live}):
                 metadata = {key: value for key, value in pod["metadata"].items() if key != "managedFields"}
                 kept = {"metadata": metadata, "status": {"startTime": text_at(pod, "status", "startTime")}}
-                members[name].append(_Member(kept, by_pod[uid]))
+                members[name].append(_PoolPod(kept, by_pod[uid]))
     return members
 
 
-def _missed(objects: ObjectReader, pool: Pool, members: Sequence[_Member]) -> Iterator[Cause]:
+def _missed(objects: ObjectReader, pool: Pool, members: Sequence[_PoolPod]) -> Iterator[Cause]:
     for pod, own in members:
         # The first call spares most clusters the list of reservations.
         if missed_address(pool, pod, own, ()) and (missed := missed_address(pool, pod, own, _reservations(objects))):
@@ -96,7 +97,7 @@ def _reservations(objects: ObjectReader) -> list[Reservation] | None:
     return [each for each in map(Reservation, bodies) if each.owner.kind == FIXED]
 
 
-def _unused(request: ExplainStatus, pool: Pool, members: Sequence[_Member]) -> Iterator[Cause]:
+def _unused(request: ExplainStatus, pool: Pool, members: Sequence[_PoolPod]) -> Iterator[Cause]:
     """Yield the items that no pod uses, while a pod of their namespace matches none, as after a label was renamed."""
     unmatched: defaultdict[str, list[str]] = defaultdict(list)
     for pod, own in members:
@@ -111,7 +112,7 @@ def _unused(request: ExplainStatus, pool: Pool, members: Sequence[_Member]) -> I
             addresses = some([str(slot) for slot in item.slots])
             names = some([f"{item.spec.namespace}/{name}" for name in sorted(pods)])
             yield Cause(
-                text=f"no pod has {addresses}, which {pool.origin or pool.title} fixes for {item.users}, "
+                text=f"no pod has {addresses}, which {pool.object_title} fixes for {item.users}, "
                 f"and no item matches pod {names}",
                 advice="if such a pod is meant, correct the item or the pod's labels, and recreate the pod",
             )

@@ -1,0 +1,1 @@
+"""Adds fixed addresses to ``dragoman config check``, ``config diff``, ``explain`` and ``status``."""

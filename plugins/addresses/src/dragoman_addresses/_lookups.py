@@ -1,0 +1,35 @@
+"""Reads nodes and claims once for all parts of ``dragoman explain`` and ``status``."""
+
+from dragoman_addresses.claims import Usage, usages
+from dragoman_addresses.controller._conflicts import DownNode
+from dragoman_hookspecs import ExplainSubject, ObjectReader
+from dragoman_kit.commands.kinds import NODES, RESOURCE_CLAIMS
+from dragoman_kit.commands.reader import once_per_reader
+from dragoman_kit.nodes import NodeState
+
+
+@once_per_reader
+def node_states(objects: ObjectReader) -> dict[str, NodeState]:
+    """Return the nodes by name, or none if they cannot be listed."""
+    return {node.name: node for node in map(NodeState.of, objects.list(NODES) or ())}
+
+
+def down_nodes(objects: ObjectReader) -> DownNode:
+    """Return a function that looks up a node if it is down. The Nodes are listed when it is first called."""
+
+    def down(name: str) -> NodeState | None:
+        node = node_states(objects).get(name)
+        return node if node and node.is_down else None
+
+    return down
+
+
+@once_per_reader
+def usages_in(objects: ObjectReader, namespace: str) -> list[Usage]:
+    """Return the addresses of the claims in a namespace, or in all namespaces for ""."""
+    return [usage for claim in objects.list(RESOURCE_CLAIMS, namespace) or () for usage in usages(claim)]
+
+
+def readable_scope(request: ExplainSubject, objects: ObjectReader) -> str:
+    """Return "" if the claims of all namespaces can be listed, and otherwise the subject's namespace."""
+    return "" if objects.list(RESOURCE_CLAIMS) else request.subject["metadata"]["namespace"]
