@@ -255,11 +255,11 @@ def _note(query: Query, pools: Iterable[Pool]) -> str:
     address = query.address.start
     where = f" in namespace {query.namespace}" if query.namespace else ""
     what = f"no claim{where} has {ipset.label(address)}"
-    roles = (_role(pool, ipset.on_network(address, pool.network)) for _, pool in sorted(by_name.items()))
-    return "; ".join([what, *(f"it {role}" for role in roles if role)])
+    relations = (_relation(pool, ipset.on_network(address, pool.network)) for _, pool in sorted(by_name.items()))
+    return "; ".join([what, *(f"it {relation}" for relation in relations if relation)])
 
 
-def _role(pool: Pool, address: int) -> str:
+def _relation(pool: Pool, address: int) -> str:
     """Return what an address is to a pool, as the end of a sentence, or "" if it is in none of its subnets."""
     owner = pool.object_title
     if pool.assigns(address):

@@ -43,10 +43,12 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
 
     after = {stored.name: stored.pool for stored in stored_after}
     for stored in stored_before:
-        if isinstance(stored.pool, Pool) and (loss := _loss(stored.pool, after)):
-            yield Consequence(text=f"{stored.pool.title} {loss}")
-        if isinstance(stored.pool, Pool) and isinstance(new := after.get(stored.name), Pool):
-            yield from (Consequence(text=text) for text in _widenings(stored.pool, new))
+        if not isinstance(old := stored.pool, Pool):
+            continue
+        if loss := _loss(old, after):
+            yield Consequence(text=f"{old.title} {loss}")
+        if isinstance(new := after.get(stored.name), Pool):
+            yield from (Consequence(text=text) for text in _widenings(old, new))
 
 
 def _widenings(old: Pool, new: Pool) -> Iterator[str]:

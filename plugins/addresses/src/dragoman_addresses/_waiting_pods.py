@@ -29,11 +29,11 @@ from dragoman_addresses.pool._reservations import (
 from dragoman_addresses.pool._workloads import deployment_of
 from dragoman_addresses.pool.blocks import ADDRESS_BLOCKS, network_of, whole_segments
 from dragoman_addresses.spec import Pool, valid_pool
-from dragoman_hookspecs import Cause, ExplainSubject, JsonObject, ObjectReader
+from dragoman_hookspecs import ExplainSubject, JsonObject, ObjectReader
 from dragoman_kit.commands.kinds import ADDRESS_POOLS, PODS
 from dragoman_kit.commands.reader import once_per_reader
 from dragoman_kit.json_access import object_at, text_at
-from dragoman_kit.nodes import NODE_DOWN, NodeState
+from dragoman_kit.nodes import NodeState
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.fixed import Slot
 
@@ -118,11 +118,6 @@ def _pool(objects: ObjectReader, name: str) -> Pool | None:
 def diagnosis(request: ExplainSubject) -> Diagnosis:
     """Return the diagnosis of the subject."""
     return Diagnosis(CommandView(request), request.subject)
-
-
-def as_cause(wait: Wait) -> Cause:
-    """Return a wait as ``dragoman explain`` shows it."""
-    return Cause(text=wait.text, advice=wait.advice, reason=NODE_DOWN if wait.state is WaitState.NODE_DOWN else "")
 
 
 def awaited(request: ExplainSubject, parameters: JsonObject) -> Wait | None:

@@ -253,9 +253,8 @@ def compare_pools(stored: Iterable[StoredPool]) -> dict[str, Pool | RefusedPool]
 
     accepted = {name: pool for name, pool in valid.items() if name not in refused}
     gateways = IpSet.of(gateway for pool in accepted.values() for gateway in pool.gateways)
-    taken = IpSet(
-        (*gateways.intervals, *(span for pool in accepted.values() for span in pool.fixed_addresses.intervals))
-    )
+    fixed = (span for pool in accepted.values() for span in pool.fixed_addresses.intervals)
+    taken = IpSet((*gateways.intervals, *fixed))
     on_same_wire = _shared_wires.other_networks(each for pool in accepted.values() for each in _wired_ranges(pool))
     for name, pool in accepted.items():
         if pool.other_networks != (networks := on_same_wire.get(name, ())):

@@ -66,8 +66,8 @@ def _item_of(workload: JsonObject, template: PodTemplate, pool: Pool) -> FixedIt
 
     # A chart often leaves the namespace to the installation, so any item that names pods may be meant.
     candidates = [namespace or "default"]
-    naming_pods = (item.spec for item in pool.fixed if item.spec.pod_labels or item.spec.stateful_set)
-    candidates += (spec.namespace for spec in naming_pods if not namespace)
+    if not namespace:
+        candidates += (item.spec.namespace for item in pool.fixed if item.spec.pod_labels or item.spec.stateful_set)
     matches = (first_match(pool.fixed, each, labels, stateful_set) for each in dict.fromkeys(candidates))
     return next(filter(None, matches), None)
 

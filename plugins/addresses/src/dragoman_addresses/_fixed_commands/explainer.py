@@ -31,7 +31,8 @@ def explain(request: ExplainSubject) -> Iterator[Cause | Fact]:
 
     own = [usage for claim in request.claims for usage in usages(claim)]
     pools = _pools_with_fixed(request.nearby)
-    for pool in (pools[name] for name in sorted(names & pools.keys())):
+    for name in sorted(names & pools.keys()):
+        pool = pools[name]
         assigned = [usage for usage in own if usage.pool == pool.name]
         if why := _why_ordinary(request, pool, assigned):
             yield Fact(text=f"it gets an ordinary address of {pool.object_title}, because {why}")
@@ -87,7 +88,8 @@ def _explain_role(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]
 
 def _standby(request: ExplainSubject, pool: Pool, own: Usage, addresses: str, others: Sequence[Usage]) -> Cause:
     down = down_nodes(request.nearby)
-    holder = min((usage for usage in others if usage.live), key=lambda usage: bool(down(usage.node)), default=None)
+    answering = (usage for usage in others if usage.live)
+    holder = min(answering, key=lambda usage: bool(down(usage.node)), default=None)
     text = f"{own.interface} is a standby for {addresses}, and passes no packets"
     if holder is None:
         advice = "a standby takes over once the address is free and no other machine answers for it; see its events"
@@ -125,6 +127,7 @@ def _explain_addresses(request: ExplainSubject, pool: Pool, assigned: Sequence[U
             yield Fact(text=f"{title} fixes {fixed} for this pod, but requestedAddresses and an IPAMClaim go first")
 
     for item in pool.fixed:
-        for other in (each for each in item.slots if each not in slots and interfaces.keys() & set(each.addresses)):
-            text = f"{title} now fixes {other} for {item.user(other)}, which cannot start while this pod has it"
-            yield Cause(text=text, advice="recreate this pod, which then gets another address")
+        for slot in item.slots:
+            if slot not in slots and not interfaces.keys().isdisjoint(slot.addresses):
+                text = f"{title} now fixes {slot} for {item.user(slot)}, which cannot start while this pod has it"
+                yield Cause(text=text, advice="recreate this pod, which then gets another address")

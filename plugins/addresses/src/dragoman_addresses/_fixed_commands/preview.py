@@ -41,8 +41,10 @@ def _users(pool: Pool | None) -> Mapping[Slot, str]:
 
 
 def _text(slot: Slot, user: str) -> str:
-    extras = " and ".join(filter(None, (slot.mac and f"the MAC {slot.mac}", "forwarding" if slot.forwarding else "")))
-    return f"{slot}{extras and f' with {extras}'} for {user}"
+    extras = [f"the MAC {slot.mac}"] if slot.mac else []
+    if slot.forwarding:
+        extras.append("forwarding")
+    return f"{slot} with {' and '.join(extras)} for {user}" if extras else f"{slot} for {user}"
 
 
 def _holders(addresses: IpSet, objects: ObjectReader) -> Iterator[str]:

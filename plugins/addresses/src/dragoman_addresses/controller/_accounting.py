@@ -1,10 +1,8 @@
 """Keeps the status and the metrics of each AddressPool up to date: its size, and how many addresses are used or free.
 
 Changes of claims, blocks and pools are collected, and counted at most once a second. ``_tallies`` does the counting,
-and ``status`` builds the status, which a second queue writes. Refused pools are reported as problems.
-
-A *block* is a small part of a pool that one node has claimed. A pool is *refused* if it is invalid, or overlaps an
-older one.
+and ``status`` builds the status, which a second queue writes. A pool that is invalid, or overlaps an older one, is
+reported as a problem.
 """
 
 import time

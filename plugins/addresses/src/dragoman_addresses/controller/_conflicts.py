@@ -1,11 +1,9 @@
 """Finds addresses that are in use twice on one network, and those that a pool must therefore not assign.
 
-It also words each such *duplicate*, as an event for the pod and as a problem for ``dragoman status``.
+It also words each such duplicate, as an event for the pod and as a problem for ``dragoman status``.
 
-A ``Usage`` is one address of one device, with the device's node, its pod, and the host link that it is connected to. It
-is *pooled* if the address comes from an AddressPool. A pool may name its layer 2 *network*, and a pooled address is an
-integer that encodes that name too (see ``ipset``). So equal integers mean a conflict, and ``on_network(address, "")``
-is the bare IP address.
+An address from an AddressPool is *pooled*. Its integer also encodes the pool's layer 2 network (see ``ipset``), so
+equal integers mean a conflict.
 
 Of a static or DHCP address only the link is known, and the links to one network can have other names on other nodes.
 So such an address counts against every pool's network, unless the ``Wiring`` shows that its link leads to another one.

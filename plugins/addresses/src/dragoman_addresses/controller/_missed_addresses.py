@@ -52,14 +52,14 @@ def missed_address(
         if not usage.ipam_claim:
             links[usage.claim, usage.interface].append(usage)
     # One link gets the addresses, unless it asks for others. The further links use the ranges.
-    wanted = [(link, addresses) for link in links.values() for slot in slots if (addresses := _wanted(slot, link))]
-    if not wanted or any(addresses <= {_bare(usage.address) for usage in link} for link, addresses in wanted):
+    candidates = [link for link in links.values() if any(_wanted(slot, link) for slot in slots)]
+    if not candidates or any(_has(link, slot) for link in candidates for slot in slots):
         return None
 
-    stored = None if reservations is None else _of_slots(pool, pod, slots, reservations)
+    stored = None if reservations is None else _of_slots(pool, pod, reservations)
     if was_kept(pool, pod, stored):
         return None
-    had = [usage.address for usage in wanted[0][0]]
+    had = [usage.address for usage in candidates[0]]
     return MissedAddress(pool.object_title, slots, had, _advice(pod, slots, stored or ()))
 
 
@@ -73,7 +73,7 @@ def was_kept(pool: Pool, pod: JsonObject, reservations: Iterable[Reservation] | 
         return False
     if reservations is None:
         return True
-    stored = _of_slots(pool, pod, _fixed.slots_of(pool, pod), reservations)
+    stored = _of_slots(pool, pod, reservations)
     if _jobs.kept_for(pool, pod, stored):
         return True
 
@@ -83,7 +83,13 @@ def was_kept(pool: Pool, pod: JsonObject, reservations: Iterable[Reservation] | 
     return any(is_of_job(pod) or not _jobs.LastUse.read(each).pod_uid for each in older)
 
 
+def _has(link: Sequence[Usage], slot: Slot) -> bool:
+    wanted = _wanted(slot, link)
+    return bool(wanted) and wanted <= {_bare(usage.address) for usage in link}
+
+
 def _wanted(slot: Slot, link: Sequence[Usage]) -> set[int]:
+    """Return the slot's addresses of the IP families for which the link requests none."""
     requested = {ipset.family(usage.address) for usage in link if usage.is_requested}
     return {_bare(address) for address in slot.addresses if ipset.family(address) not in requested}
 
@@ -93,10 +99,8 @@ def _bare(address: int) -> int:
     return ipset.on_network(address, "")
 
 
-def _of_slots(
-    pool: Pool, pod: JsonObject, slots: Sequence[Slot], reservations: Iterable[Reservation]
-) -> list[Reservation]:
-    selected = _fixed.select(reservations, pool, text_at(pod, "metadata", "namespace"), slots)
+def _of_slots(pool: Pool, pod: JsonObject, reservations: Iterable[Reservation]) -> list[Reservation]:
+    selected = _fixed.select(reservations, pool, text_at(pod, "metadata", "namespace"), _fixed.slots_of(pool, pod))
     return [reservation for _, reservation in selected]
 
 

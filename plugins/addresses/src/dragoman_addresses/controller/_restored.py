@@ -1,8 +1,5 @@
 """Repairs the AddressReservations and AddressBlocks that a backup tool such as Velero has recreated from manifests.
 
-A reservation keeps a pod's addresses across restarts, and names the pod that has them now as its *holder*. It owns one
-block for each address, which keeps nodes from assigning that address.
-
 A backup tool drops UIDs and owner references. So a reservation comes back with a holder that is long gone, and its
 block comes back without the reservation. Either would keep the restored pod from its address for ever.
 

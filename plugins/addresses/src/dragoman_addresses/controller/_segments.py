@@ -1,10 +1,9 @@
 """Indexes the addresses of claims, Nodes and blocks by segment, so that a change costs the same in any size of cluster.
 
-A *segment* is 256 IP addresses, on all networks together. A *network* is the layer 2 network that a pool names, and a
-*block* a part of a pool that a node has claimed. A segment's key is its first IP address, as an integer of ``ipset``.
+A *segment* is 256 IP addresses, on all layer 2 networks together. Its key is its first IP address, as an integer.
 
 The controller counts the pools' addresses, and searches for duplicates. Each of these parts keeps its results by
-segment, and recomputes only the segments that its ``Changes`` name. A ``Usage`` is one address of one claim's device.
+segment, and recomputes only the segments that its ``Changes`` name.
 
 A result depends only on what is in the segment, with one exception. A segment is *mixed* if it has addresses of several
 networks, or from no pool. Whether those collide depends on the ``Wiring``, which infers from all claims which links

@@ -1,13 +1,8 @@
 """The controller's care of AddressReservations, in which pods and virtual machines keep stable addresses.
 
-A *stable* address is one that its *owner*, such as a StatefulSet's pod, gets again after it is recreated. The
-reservation's *holder* is the node and pod that have the address now.
-
 The controller deletes a reservation whose owner is gone or whose pool is no longer stable, and removes a holder whose
 node is shut down. It also keeps one AddressBlock for each reserved address, which keeps nodes from assigning that
 address, and reports the reservations whose pool is gone.
-
-A *restored* reservation was recreated from a backup, and no pod has had its addresses since.
 
 The caches only say where to look. Whatever would free an address is first confirmed with the API server.
 """

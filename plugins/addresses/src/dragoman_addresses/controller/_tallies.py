@@ -1,12 +1,9 @@
 """Counts the used, free and reserved addresses of each AddressPool, for its status.
 
-The address space is divided into segments of 256 addresses (see ``_segments``). A pool's ``Tally`` keeps a count for
-each of them, so that a change of one address recounts one segment. A segment's *key* is its first IP address, as an
-integer of ``ipset``.
+A pool's ``Tally`` keeps a count for each segment (see ``_segments``), so that a change of one address recounts one.
 
-An address is *reserved* if a host, or a claim with another source of addresses, already uses it. An address is
-*unclaimed* if it is neither reserved nor in a *block*, the part of a pool that a node has claimed.
-The addresses of LoadBalancer Services count like reserved ones, but are not listed, since a pod may ask for one.
+An address is *unclaimed* if it is neither reserved (see ``status``) nor in a block. The addresses of LoadBalancer
+Services count like reserved ones, but are not listed, since a pod may ask for one.
 
 A pool may share its ranges with the IPAM plugin whereabouts, which lists the addresses in use in IPPool objects.
 """

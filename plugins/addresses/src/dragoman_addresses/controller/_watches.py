@@ -1,11 +1,6 @@
 """The informers that all parts of the address controller share, so that each kind is watched once.
 
-They cache AddressPools, AddressBlocks, ResourceClaims, Nodes and AddressReservations as small records. A *block* is a
-small part of a pool that one node has claimed. A *reservation* stores *stable* addresses, which a recreated pod gets
-again. Each stable address has a block of its own, which belongs to no node.
-
-Addresses are integers, see ``ipset``. Such an integer encodes the IP address and the name of the layer 2 network that
-the pool gives in ``spec.network``, so that separate networks can use the same IP addresses.
+They cache AddressPools, AddressBlocks, ResourceClaims, Nodes and AddressReservations as small records.
 """
 
 import logging

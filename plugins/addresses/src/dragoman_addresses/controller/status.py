@@ -1,7 +1,6 @@
 """Builds an AddressPool's ``status``: its counts of addresses, and conditions such as Ready and Low. Does no I/O.
 
-A *block* is a small part of the pool that one node has claimed. An address is *reserved* if a node, or a claim with
-another source of addresses, already uses it.
+An address is *reserved* if a node, or a claim with another source of addresses, already uses it.
 """
 
 from collections.abc import Collection, Iterable, Sequence

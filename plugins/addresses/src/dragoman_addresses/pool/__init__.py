@@ -1,8 +1,8 @@
 """The provider for ``addressFrom: {pool: NAME}``, which runs in each agent.
 
-A node takes small *blocks* of a pool by creating AddressBlock objects (``blocks``), and assigns their addresses locally
-(``allocator``). A *lease* is the agent's record of the addresses of one device. Addresses that must survive a pod are
-kept in AddressReservation objects instead (``_reservations``, ``_stable``). ``provider`` has the hooks.
+A node takes *blocks*, small subnets of a pool, by creating AddressBlock objects (``blocks``), and assigns their
+addresses locally (``allocator``). A *lease* is the agent's record of the addresses of one device. Stable and fixed
+addresses are kept in AddressReservation objects instead (``_reservations``, ``_stable``). ``provider`` has the hooks.
 
 No node asks the controller for an address. A node's first block has 2 addresses. Further ones grow with its use of the
 pool, up to 16, and get smaller as the pool fills. A node returns a block that has been unused for ``idleSeconds``.

@@ -10,7 +10,6 @@ reservation, and the other standbys leave it to the successor for a moment.
 import msgspec
 
 from dragoman_addresses.pool._reservations import Reservation, random_mac
-from dragoman_kit.generated import annotation
 
 ANNOTATION = "dragoman.dev/failover"
 
@@ -26,10 +25,7 @@ class Failover(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
 
 def read(reservation: Reservation) -> Failover | None:
     """Return the record, unless it is missing or malformed."""
-    try:
-        return msgspec.json.decode(annotation(reservation.body, ANNOTATION), type=Failover)
-    except msgspec.MsgspecError:
-        return None
+    return reservation.record(ANNOTATION, Failover)
 
 
 def recorded(reservation: Reservation, record: Failover | None) -> Reservation:

@@ -19,7 +19,6 @@ import msgspec
 
 from dragoman_addresses.pool._reservations import STATE_KEY, Holder, Reservation
 from dragoman_hookspecs import AssignAddresses
-from dragoman_kit.generated import annotation
 
 ANNOTATION = "dragoman.dev/first-use"
 
@@ -36,12 +35,10 @@ class FirstUse(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
 
 def read(reservation: Reservation) -> FirstUse | None:
     """Return the record, unless it is missing or void."""
-    try:
-        record = msgspec.json.decode(annotation(reservation.body, ANNOTATION), type=FirstUse)
-    except msgspec.MsgspecError:
+    record = reservation.record(ANNOTATION, FirstUse)
+    if record is None or record.nonce != reservation.body["spec"].get("nonce"):
         return None
-    is_valid = record.nonce == reservation.body["spec"].get("nonce")
-    return msgspec.structs.replace(record, nonce="") if is_valid else None
+    return msgspec.structs.replace(record, nonce="")
 
 
 def recorded(reservation: Reservation, record: FirstUse | None) -> Reservation:

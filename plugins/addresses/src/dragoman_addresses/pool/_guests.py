@@ -1,4 +1,4 @@
-"""Lets a KubeVirt virtual machine, a *guest*, keep its addresses when it migrates to a new pod.
+"""Lets a KubeVirt guest keep its addresses when it migrates to a new pod.
 
 The addresses are kept in an AddressReservation. Both pods have the same VirtualMachineInstance as their owner, so its
 UID names the reservation. A restart creates another instance, with another UID. So the reservation is of no use once no

@@ -107,9 +107,8 @@ def identify(cluster: Cluster, pods: StartingPods, request: AssignAddresses, dri
 
 def _runs_beside(cluster: Cluster, reservations: Iterable[Reservation], pod_uid: str) -> bool:
     """Return whether another pod has the reservations and is not ending, as one that its DaemonSet has orphaned."""
-    others = {
-        (each.namespace, holder.pod) for each in reservations for holder in each.holders if holder.pod_uid != pod_uid
-    }
+    holders = ((reservation.namespace, holder) for reservation in reservations for holder in reservation.holders)
+    others = {(namespace, holder.pod) for namespace, holder in holders if holder.pod_uid != pod_uid}
     return any(is_running(find_pod(cluster, namespace, name)) for namespace, name in others)
 
 

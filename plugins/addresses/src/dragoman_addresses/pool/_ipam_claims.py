@@ -7,9 +7,6 @@ which also records the pool and the workload that used the claim first.
 
 A reservation is named after its claim's UID, which a restore from manifests changes. So the claim's first pod copies
 the restored reservation to the new name. The controller then deletes the restored one, which frees its blocks.
-
-A reservation's *holder* is the node and pod that have its addresses now. A migrating virtual machine has two holders,
-the *source* and the *target*. An ``Identity`` says which reservation a device uses.
 """
 
 import hashlib

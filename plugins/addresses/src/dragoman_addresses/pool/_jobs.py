@@ -20,7 +20,6 @@ from dragoman_addresses.pool._reservations import Reservation
 from dragoman_addresses.pool._workloads import JOB_NAME_LABELS, Workload, is_of_job, workload_of
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import Cluster, JsonObject
-from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import object_at, objects_at
 from dragoman_kit.pools.fixed import Slot, first_match
 
@@ -43,10 +42,7 @@ class LastUse(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     @classmethod
     def read(cls, reservation: Reservation) -> LastUse:
         """Return a reservation's record; an empty one if it is missing or malformed."""
-        try:
-            return msgspec.json.decode(annotation(reservation.body, LAST_USE), type=cls)
-        except msgspec.MsgspecError:
-            return cls()
+        return reservation.record(LAST_USE, cls) or cls()
 
     def encode(self) -> str:
         """Return the annotation's value."""

@@ -2,8 +2,7 @@
 
 It may lie beside the ranges, elsewhere in their subnet, if the class names the addresses that a claim can ask for.
 
-Such an address may be in another node's *block*, the part of the pool which that node has claimed. That node is then
-asked to return the address, and the claim waits. Addresses are integers, see ``ipset``.
+If another node's block has the address, that node is asked to return it, and the claim waits.
 """
 
 from collections.abc import Callable, Iterable, Sequence

@@ -18,11 +18,13 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from http import HTTPStatus
 
+import msgspec
+
 from dragoman_addresses.pool.blocks import HOLDER_LABEL, NodeBlocks
 from dragoman_addresses.spec import API_VERSION
 from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, ObjectKind, api_path
 from dragoman_kit.commands.kinds import RESOURCE_CLAIMS, collection_paths
-from dragoman_kit.generated import annotated
+from dragoman_kit.generated import annotated, annotation
 from dragoman_kit.json_access import objects_at
 from dragoman_kit.nodes import NodeState
 from dragoman_kit.pools import ipset
@@ -160,6 +162,13 @@ class Reservation:
             if fields.get("nodeName")
         )
 
+    def record[T](self, key: str, record_type: type[T]) -> T | None:
+        """Decode the JSON in an annotation. Returns None if it is missing or malformed."""
+        try:
+            return msgspec.json.decode(annotation(self.body, key), type=record_type)
+        except msgspec.MsgspecError:
+            return None
+
     def with_holders(self, holders: Sequence[Holder]) -> Reservation:
         """Return a copy with these holders, at most two. While it has one, a finalizer keeps it from being deleted."""
         metadata = self.body["metadata"]
@@ -207,6 +216,13 @@ class Reservation:
         """Return a ``NodeBlocks`` for this reservation's AddressBlocks. It is empty until blocks are read into it."""
         owner = {"apiVersion": API_VERSION, "kind": KIND, "name": self.name, "uid": self.uid}
         return NodeBlocks(cluster, node="", driver="", owner=owner)
+
+    def read_blocks(self, cluster: Cluster) -> NodeBlocks:
+        """Like ``blocks``, with the blocks that exist now. Raises ``DragomanError``."""
+        blocks = self.blocks(cluster)
+        for body in cluster.list(blocks.path):
+            blocks.observe("ADDED", body)
+        return blocks
 
     def write(self, cluster: Cluster) -> Reservation | None:
         """Create or update the object. Returns None if another writer came first. Raises ``DragomanError``."""

@@ -1,7 +1,7 @@
 """Decides the roles of this node's links whose fixed address can move between running pods.
 
-The reservation alone says who may answer. Core reports each link's role through ``choose_role``, and a background queue
-compares that with the reservation:
+The reservation alone says who may answer. The agent reports each link's role through ``choose_role``, and a background
+queue compares that with the reservation:
 
     the reservation's holder    the link       the answer    the write
     this lease                  not a standby  active
@@ -61,7 +61,7 @@ _OUTDATED_SECONDS = 30.0
 
 
 class _Report(NamedTuple):
-    """What core last said about a link."""
+    """What the agent last reported about a link."""
 
     role: AddressRole | None
     works: bool
@@ -71,13 +71,15 @@ class _Report(NamedTuple):
 
 @dataclass(slots=True)
 class _Link:
+    """A link that has a role. ``answer`` is the role that it should have, once that is known."""
+
     lease: str
     assigned: AssignedAddresses
     pod_uid: str = ""
     report: _Report | None = None
     answer: AddressRole | None = None
     is_silent: bool = False
-    """Whether the link is muted, and core has no answer on which it could unmute it."""
+    """Whether the link is muted, and the agent has no answer on which it could unmute it."""
     free_since: float | None = None
 
     @property
@@ -89,7 +91,7 @@ class Roles:
     """The links on this node that have a role, by the ID of their lease. Thread-safe."""
 
     def __init__(self, context: Context, cluster: Cluster, changed: Callable[[str], None]) -> None:
-        """``changed`` wakes core for a lease."""
+        """``changed`` wakes the agent for a lease."""
         self._cluster = cluster
         self._driver = context.driver_name
         self._node = context.node_name
@@ -131,7 +133,7 @@ class Roles:
                 self._update_watches()
 
     def has_role(self, lease: str) -> bool:
-        """Return whether core follows the answers for a lease."""
+        """Return whether the agent follows the answers for a lease."""
         link = self._links.get(lease)
         return link is not None and bool(link.assigned.role or link.report)
 

@@ -1,15 +1,10 @@
 """A node's side of stable addresses, which a recreated pod or a migrating virtual machine gets again.
 
-Such addresses are stored in an AddressReservation (see ``_reservations``). A *lease* is the agent's record of the
-addresses of one device of a claim. To assign stable addresses, the node writes its lease into the reservation as the
-*holder*. It stays the holder until no link has the addresses. The reservation owns an AddressBlock for each address,
-which keeps nodes from assigning that address to others. While a virtual machine migrates, its reservation has two
-holders: first the source, and second the target. A label on the reservation names each holder's node.
+To assign them, the node writes its lease into their AddressReservation as the holder (see ``_reservations``), and then
+has ``_choices`` store the addresses. It stays the holder until no link has them.
 
 A background queue compares the reservations with the node's leases: it gives up those that are no longer used, and
 repairs those that a restore of etcd has changed.
-
-Addresses are integers, see ``ipset``. A *restored* reservation was recreated from a backup's manifest.
 """
 
 import contextlib
@@ -20,15 +15,13 @@ from dataclasses import replace
 from http import HTTPStatus
 
 from dragoman_addresses.pool import _failover, _first_use
-from dragoman_addresses.pool._choices import Choices, addresses_in_use, choose_address
-from dragoman_addresses.pool._first_use import FirstUse
+from dragoman_addresses.pool._choices import Choices, addresses_in_use, store_addresses
 from dragoman_addresses.pool._identity import Identity
 from dragoman_addresses.pool._ip_pools import IpPoolReader
 from dragoman_addresses.pool._ipam_claims import check_one_interface, check_user, inherit_restored, is_migration
 from dragoman_addresses.pool._matching import LAST_USE
 from dragoman_addresses.pool._pods import find_holder_pod
 from dragoman_addresses.pool._reservations import (
-    FIXED,
     MACHINE_INSTANCE,
     RESERVATIONS,
     SECOND_LABEL,
@@ -42,7 +35,7 @@ from dragoman_addresses.pool._reservations import (
 from dragoman_addresses.pool._roles import Roles
 from dragoman_addresses.pool._waiting import AddressHeld, AddressUnavailable
 from dragoman_addresses.pool._whereabouts import KEPT, Whereabouts
-from dragoman_addresses.pool.blocks import HOLDER_LABEL, NodeBlocks, State, holder_label
+from dragoman_addresses.pool.blocks import HOLDER_LABEL, holder_label
 from dragoman_addresses.pool.cache import ANY_REFUSAL
 from dragoman_addresses.spec import Pool, addresses_of, drawn_of
 from dragoman_hookspecs import (
@@ -215,13 +208,14 @@ class StableAddresses:
         self._assigned[holder.lease] = answer
         return answer
 
-    def record(self, lease: str, answer: AssignedAddresses) -> None:
-        """Note the final answer for a lease that ``assign`` was called for, be it as a holder or as a standby."""
+    def record(self, lease: str, answer: AssignedAddresses) -> AssignedAddresses:
+        """Note and return the final answer for a lease that ``assign`` was called for, as a holder or a standby."""
         self._assigned[lease] = answer
         if answer.role:
             self._roles.add(lease, answer)
         else:
             self._roles.remove(lease)
+        return answer
 
     @contextlib.contextmanager
     def reassigning(self, lease: AddressLease, identity: Identity | None) -> Iterator[None]:
@@ -338,7 +332,7 @@ class StableAddresses:
 
         def allocate(free: Pool) -> tuple[int, ...]:
             nonlocal reservation
-            reservation = self._with_addresses(reservation, request, free, choices)
+            reservation = store_addresses(self._cluster, reservation, request, free, choices)
             return reservation.addresses
 
         # The records belong to no node, because a stable address outlives its use here. ``assign`` calls ``allocate``
@@ -348,52 +342,6 @@ class StableAddresses:
         )
         whereabouts.assign(pool, allocate)
         return reservation
-
-    def _with_addresses(
-        self, reservation: Reservation, request: AssignAddresses, pool: Pool, choices: Choices
-    ) -> Reservation:
-        """Store an address of each family, in a block of the reservation. Only its sole holder changes its blocks."""
-        # Two pods whose fixed addresses were swapped would each keep the one that the other waits for. A lease that
-        # has its addresses already must keep them if this fails.
-        if reservation.owner.kind == FIXED and request.lease.assigned is None:
-            kept = tuple(own for own in reservation.addresses if choices.requested.get(ipset.family(own), own) == own)
-            if kept != reservation.addresses:
-                reservation = self._write(reservation.with_addresses(kept))
-
-        blocks = self._read_blocks(reservation)
-        earlier = reservation.addresses
-        stored = reservation
-
-        # Each block of a reservation is a single address, ``network.start``. A block that the reservation does not list
-        # is left from an interrupted attempt, and may overlap another node's block.
-        for unlisted in [owned for owned in blocks.blocks.values() if owned.network.start not in earlier]:
-            blocks.give_back(unlisted)
-
-        addresses = tuple(choose_address(reservation, blocks, pool, family, choices) for family in pool.usable)
-        if addresses != earlier or reservation.is_restored:
-            first_use = _first_use.read(reservation)
-            if drawn := {ipset.family(new) for new in addresses if new not in earlier}.difference(choices.requested):
-                drawn.update(first_use.drawn_families if first_use else ())
-                first_use = FirstUse(claim=request.allocation.claim_uid, drawn_families=tuple(sorted(drawn)))
-            # ``taken_over`` removes the mark of a restored reservation.
-            stored = self._write(_first_use.recorded(reservation.with_addresses(addresses).taken_over(), first_use))
-
-        # Only now that the reservation no longer lists them, delete the blocks of addresses that were replaced.
-        for block in list(blocks.blocks.values()):
-            if block.network.start not in addresses or block.state is State.RETURNING:
-                blocks.give_back(block)
-        return stored
-
-    def _write(self, reservation: Reservation) -> Reservation:
-        if (written := reservation.write(self._cluster)) is None:
-            raise AddressUnavailable(f"AddressReservation {reservation.name} is being changed; the kubelet will retry")
-        return written
-
-    def _read_blocks(self, reservation: Reservation) -> NodeBlocks:
-        blocks = reservation.blocks(self._cluster)
-        for body in self._cluster.list(blocks.path):
-            blocks.observe("ADDED", body)
-        return blocks
 
     def _watch(self, label: str) -> None:
         """Start the informer for a label, unless it runs.
@@ -492,7 +440,7 @@ class StableAddresses:
         """
         # List the blocks before the write. The write fails if a new lease has taken the reservation since it was read,
         # so after a successful write this list cannot contain a block that a new lease has created.
-        blocks = self._read_blocks(held)
+        blocks = held.read_blocks(self._cluster)
 
         # The addresses go first. The controller would recreate the block of an address that is still listed.
         # ``with_holders`` renews the reservation's nonce, which makes the write count as a change in any case.

@@ -43,14 +43,9 @@ class Standbys:
             held = self._stable.assign(request, identity, pool, choices)
         except AddressUnavailable as busy:
             if not _fixed.vacate(self._cluster, identity, pool, request.lease.id):
-                answer = self._stand_by(request, identity, pool, busy)
-                self._stable.record(request.lease.id, answer)
-                return answer
+                return self._stable.record(request.lease.id, self._stand_by(request, identity, pool, busy))
             held = self._stable.assign(request, identity, pool, choices)
-
-        answer = self._with_role(request, identity, pool, held)
-        self._stable.record(request.lease.id, answer)
-        return answer
+        return self._stable.record(request.lease.id, self._with_role(request, identity, pool, held))
 
     def is_further_link(self, request: AssignAddresses, identity: Identity) -> bool:
         """Return whether another link of the pod has a role for these fixed addresses."""

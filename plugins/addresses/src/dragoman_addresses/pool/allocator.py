@@ -1,7 +1,6 @@
 """Assigns a pool's addresses on one node, and decides when the node takes, splits and returns a block.
 
-A *block* is a small part of a pool that the node has claimed with an AddressBlock object (see ``blocks``). Addresses
-from its blocks are assigned to *leases*, one for each device, without a write to the API server.
+Addresses from the node's blocks are assigned to leases without a write to the API server.
 
 Addresses are integers, see ``ipset``. ``block.network`` is a block's range of them, whereas ``pool.network`` is the
 name of the pool's layer 2 network. A block is *wanted* if another node has asked for its free addresses.
@@ -62,9 +61,8 @@ class NodeAllocator:
         """
         chosen = {ipset.family(address): address for address in self.leases.pop(lease, ()) if pool.assigns(address)}
         chosen |= {family: self._requested(pool, address) for family, address in (requested or {}).items()}
-        addresses = tuple(
-            chosen.get(family) or self._address(pool, family, far_from or IpSet()) for family in pool.usable
-        )
+        far_from = far_from or IpSet()
+        addresses = tuple(chosen.get(family) or self._address(pool, family, far_from) for family in pool.usable)
         self.leases[lease] = addresses
         return addresses
 

@@ -1,7 +1,5 @@
 """A node's view of its own blocks, which it watches, and of its pods' pools, which it reads by name.
 
-A *block* is a small part of a pool that the node has claimed, and from which only it assigns addresses.
-
 A pool's status changes with every pod of the cluster, so nodes do not watch pools. A node reads one when it assigns or
 releases an address. Two facts depend on the other pools: whether it overlaps an older one, and which of their gateways
 it must skip. The controller puts both into the status. Only for a pool that the controller has not accepted in its

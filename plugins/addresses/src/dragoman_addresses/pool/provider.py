@@ -1,11 +1,10 @@
 """The hooks that assign and release addresses from AddressPools, for ``addressFrom: {pool: NAME}``.
 
-An ordinary device gets addresses from the node's *blocks*, the small parts of a pool that the node has claimed
-(``NodeAllocator``). One that must keep them beyond its pod gets those of a reservation (``StableAddresses``). Either
-way, the agent records them as the device's *lease*. A *guest* is a KubeVirt virtual machine.
+An ordinary device gets addresses from the node's blocks (``NodeAllocator``). One that must keep them beyond its pod
+gets those of a reservation (``StableAddresses``).
 
 A background thread returns idle blocks and recreates lost ones. If a pool shares its ranges with the IPAM plugin
-whereabouts, the thread also keeps the node's *entries* in whereabouts' list of used addresses up to date.
+whereabouts, the thread also keeps the node's entries in whereabouts' list of used addresses up to date.
 
 An address is *contested* if a pod here has it, but its block was lost and another node or a reservation has claimed it.
 """
