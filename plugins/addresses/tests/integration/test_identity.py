@@ -30,10 +30,10 @@ def edit_claim(world, request, **metadata):
         ("db-01", {}, None),
         ("other-0", {}, None),
         ("db-0", {"kind": "ReplicaSet"}, None),
-        ("db-0", {"apiVersion": "apps.example.com/v1"}, None),
+        ("db-0", {"apiVersion": "apps.example.com/v1"}, 0),  # an operator's set
     ],
 )
-def test_a_generated_claim_has_an_owner_only_in_a_member_of_a_stateful_set(world, pod, owner, ordinal):
+def test_a_generated_claim_has_an_owner_only_in_a_replica(world, pod, owner, ordinal):
     found = identified(world, *world.schedule(pod, "a", owner=OWNER | owner))
     assert (found and found.owner) == (
         None if ordinal is None else Owner(kind="StatefulSet", name="db", ordinal=ordinal)
