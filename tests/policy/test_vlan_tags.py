@@ -1,5 +1,12 @@
 """The rule against the tags of closed VLANs, on real frames."""
 
+import contextlib
+import fcntl
+import os
+import socket
+import struct
+from pathlib import Path
+
 import pytest
 
 from dragoman_kit.pod import drop_vlan_tags
@@ -9,6 +16,7 @@ from tests.policy.vlan_tags import ALL, CLOSED, PASSING, SENDERS
 from tests.support.iproute import ip
 
 pytestmark = pytest.mark.kernel
+_TUNSETIFF, _IFF_TUN = 0x400454CA, 0x1
 
 
 @pytest.fixture(params=["macvlan", "veth"])
@@ -59,3 +67,18 @@ def test_af_xdp_gets_past_the_rule_as_the_manual_says(link):
     pod, arrivals = link
     drop_vlan_tags(pod, "net1", [CLOSED])
     assert arrivals(frames.xdp_socket) == ALL
+
+
+@pytest.mark.skipif(not os.access("/dev/net/tun", os.W_OK), reason="this user cannot open /dev/net/tun")
+def test_a_link_without_ethernet_frames_keeps_its_packets():
+    with netns.pod() as pod, contextlib.ExitStack() as stack:
+        with pod.entered():
+            tunnel = stack.enter_context(Path("/dev/net/tun").open("r+b", buffering=0))
+            fcntl.ioctl(tunnel, _TUNSETIFF, struct.pack("16sH22x", b"net1", _IFF_TUN))
+            ip("link set net1 up", "address add 192.0.2.1/24 dev net1")
+            sender = stack.enter_context(socket.socket(type=socket.SOCK_DGRAM))
+        drop_vlan_tags(pod.netns, "net1", [CLOSED])
+
+        sender.sendto(b"payload", ("192.0.2.2", 9))
+        os.set_blocking(tunnel.fileno(), False)
+        assert any(packet.endswith(b"payload") for packet in iter(lambda: tunnel.read(2000), None))

@@ -22,7 +22,7 @@ _REGISTER = 1
 _EXPRESSION_NAME, _EXPRESSION_DATA = 1, 2
 _EQUAL, _NOT_EQUAL = 0, 1
 _META_IIF, _META_IIFNAME, _META_OIFNAME, _META_IIFTYPE, _META_NFPROTO = 4, 6, 7, 8, 15
-_META_PROTOCOL, _META_MARK, _META_SKUID = 1, 3, 10
+_META_PROTOCOL, _META_MARK, _META_OIFTYPE, _META_SKUID = 1, 3, 9, 10
 _META_KEY, _META_SOURCE_REGISTER = 2, 3
 _DYNSET_SET, _DYNSET_OPERATION, _DYNSET_REGISTER, _DYNSET_ADD = 1, 3, 4, 0
 _NO_USER = 0xFFFFFFFF
@@ -116,6 +116,11 @@ def has_mac(mac: str, *, as_source: bool) -> bytes:
     offset = len(value) if as_source else 0  # A frame begins with the destination's MAC, and the source's follows.
     field = _expression("payload", _REGISTER, _LINK_HEADER, offset, len(value))
     return _meta(_META_IIFTYPE) + _compare(_EQUAL, _ETHERNET) + field + _compare(_EQUAL, value)
+
+
+def leaves_without_ethernet() -> bytes:
+    """``meta oiftype != ether``"""
+    return _meta(_META_OIFTYPE) + _compare(_NOT_EQUAL, _ETHERNET)
 
 
 def frame_field_in(set_: str, offset: int, *, mask: int = 0xFFFF, is_negated: bool = False) -> bytes:

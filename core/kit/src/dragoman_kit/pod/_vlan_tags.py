@@ -64,7 +64,7 @@ def _write(table: Table, interface: str, vlans: Collection[int]) -> None:
 
     # The chain's policy drops what no rule accepts, and so also a frame whose header the kernel does not show.
     chain = BaseChain(name="outgoing", hook="egress", device=interface, priority=_PRIORITY, drops=True)
-    rules = []
+    rules = [_nft_rules.leaves_without_ethernet() + _nft_rules.accept()]  # An IP tunnel has no frames to tag.
     for offset in _TYPE_OFFSETS:
         rules.append(_nft_rules.frame_field_in("tag_types", offset, is_negated=True) + _nft_rules.accept())
         if offset != _TYPE_OFFSETS[-1]:
