@@ -58,10 +58,34 @@ async def test_the_new_pod_of_a_rolling_update_starts_muted_and_takes_over(make_
     await lan.remove("old")
     await eventually(lambda: lan.neighbours() == {mac}, "the machine has heard both announcements")
     await lan.is_served_by("new")
-    await lan.has_roles(new="active")
+    await lan.has_roles(new=None)
     assert (lan.reservation().mac, lan.reservation().holders[0].pod) == (mac, "new")
     await lan.harness.until(lambda: lan.harness.events("new", "AddressTakenOver"), "the pod is told")
     assert IPV4 in lan.harness.events("new", "StandingBy")[0]
+
+
+@extended
+@pytest.mark.parametrize("had_failover", [False, True])
+async def test_without_failover_a_pod_that_has_taken_over_needs_no_agent_after_a_loss_of_carrier(
+    make_harness, machine, had_failover
+):
+    lan = await start_lan(make_harness, machine, failover=False)
+    await lan.start("old", revision="aaa")
+    await lan.start("new", revision="bbb")
+    await lan.remove("old")
+    await lan.is_served_by("new")
+    await lan.has_roles(new=None)
+    if had_failover:
+        lan.write(_failover.recorded(lan.reservation(), _failover.Failover()))
+        await lan.has_roles(new="active")
+        lan.write(_failover.recorded(lan.reservation(), None))
+        await lan.has_roles(new=None)
+
+    lan.on_machine("link set eth0 down")
+    await holds(lambda: not is_muted(lan.harness, "new"), "the link is not muted", 2)
+    await lan.harness.agent.kill()
+    lan.on_machine("link set eth0 up", "address add 2001:db8::1/64 dev eth0 nodad")
+    await lan.is_served_by("new")
 
 
 async def test_the_address_moves_to_each_successor_and_no_restart_of_the_agent_moves_it(make_harness, machine):

@@ -114,6 +114,7 @@ def choose_role(request: ChooseRole) -> AddressRole | None:
 
     When: if ``assign_addresses`` set ``role``, or the provider has passed the lease to ``role_changed``. Core mutes a
     standby. Before a standby becomes active, core probes until nobody answers, and afterwards it announces.
+    After the answer ``PERMANENT`` for an active link, core removes its role, and shows that in a further call.
     How often: after each change of the link or its role, after ``role_changed``, and every few seconds.
     May already be true: the agent has restarted, and the link has the role in ``lease.assigned``.
     Never: wait for the network, or give the addresses to another link before a call has shown the role ``STANDBY``.

@@ -308,6 +308,8 @@ class AddressRole(enum.StrEnum):
     """It is muted, because another link may answer."""
     UNCONFIRMED = "unconfirmed"
     """It was active, and has lost its carrier or left its pod. It is muted, because the addresses may have moved."""
+    PERMANENT = "permanent"
+    """Only an answer of ``choose_role``: it keeps them for as long as its pod runs, and so needs no role any more."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -6,7 +6,8 @@ A link's ``AddressRole`` is in its row, and changes in an order that a kill cann
     to active     probe while muted, store the role, unmute, announce, and clear ``shared``
 
 An active link that loses its carrier or is attached again becomes unconfirmed. Either its provider's answer or a silent
-probe makes it active again. Without an answer nothing else changes, also after a restart.
+probe makes it active again. Without an answer nothing else changes, also after a restart. The role ends once the
+provider answers that the addresses no longer move.
 
 A muted link's row is ``shared``. So after a rollback, the agent of 0.1.9 treats it as the target of a migration (see
 ``standby``), and unmutes it once it holds the addresses.
@@ -49,6 +50,8 @@ class _Link:
     """Whether it has been without carrier since the last update."""
     is_muted: bool | None = None
     """None until this run has muted or unmuted it. A rebuilt ledger may have an outdated role."""
+    has_ended_role: bool = False
+    """Whether its provider has seen it without a role, and wants none."""
     problem: str = ""
     """The last problem that was reported."""
 
@@ -132,7 +135,9 @@ class AddressRoles:
         try:
             while True:
                 if pause:
-                    await link.wakeup.wait(context.clock, pause)
+                    was_woken = await link.wakeup.wait(context.clock, pause)
+                    if link.has_ended_role and not was_woken:
+                        return
                 row = context.ledger.allocation(link.key)
                 if row is None or not row.serves_pods or (row.role is None and await muting.obstacle(context, row)):
                     return
@@ -173,6 +178,15 @@ class AddressRoles:
         self, link: _Link, row: AllocationRow, attachment: AttachmentRow | None, *, works: bool
     ) -> float:
         wanted = await self._ask(row, attachment, works=works)
+        link.has_ended_role = wanted is AddressRole.PERMANENT and row.role is None
+        if link.has_ended_role:
+            return INTERVAL
+        if wanted is AddressRole.PERMANENT:
+            if link.is_muted is False and row.addresses and not row.addresses.shared:
+                await self._store(row, None, shared=False)
+                return 0.0
+            wanted = AddressRole.ACTIVE  # It may still be muted.
+
         if wanted is AddressRole.STANDBY and row.role is not AddressRole.STANDBY:
             await self._mute(link, row, attachment, AddressRole.STANDBY)
             if attachment:
@@ -245,7 +259,7 @@ class AddressRoles:
         await self._context.links.mute(attachment.netns, attachment.interface or row.interface)
         link.is_muted = True
 
-    async def _store(self, row: AllocationRow, role: AddressRole, *, shared: bool) -> AllocationRow:
+    async def _store(self, row: AllocationRow, role: AddressRole | None, *, shared: bool) -> AllocationRow:
         row = muting.with_role(row, role, shared=shared)
         self._context.ledger.put_allocations([row])
         self._context.address_log.update(row.claim.uid)

@@ -19,7 +19,7 @@ async def obstacle(context: EngineContext, row: AllocationRow) -> str:
     return await context.links.muting_obstacle()
 
 
-def with_role(row: AllocationRow, role: AddressRole, *, shared: bool) -> AllocationRow:
+def with_role(row: AllocationRow, role: AddressRole | None, *, shared: bool) -> AllocationRow:
     """Return the row of a link with another role."""
     assert row.addresses is not None
     return replace(row, addresses=replace(row.addresses, role=role, shared=shared))

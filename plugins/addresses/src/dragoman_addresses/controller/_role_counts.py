@@ -29,6 +29,6 @@ class RoleCounts:
         for pool, address in sorted(self._claims.snapshot()):
             usages = (usage for claim in self._claims.get((pool, address)) for usage in claim.usages)
             counts = Counter(usage.role for usage in usages if (usage.pool, usage.address) == (pool, address))
-            for role in AddressRole:
+            for role in (AddressRole.ACTIVE, AddressRole.STANDBY, AddressRole.UNCONFIRMED):
                 gauge.add_metric([pool, str(ipset.ip(address)), role], counts[role])
         yield gauge

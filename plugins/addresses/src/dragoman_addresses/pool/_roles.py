@@ -5,6 +5,7 @@ queue compares that with the reservation:
 
     the reservation's holder    the link       the answer    the write
     this lease                  not a standby  active
+    this lease, no failover     active         permanent
     this lease                  a standby      active        renews the holder first
     this lease, to hand over    any            standby       removes the holder, once the link is muted
     another lease               any            standby
@@ -153,7 +154,7 @@ class Roles:
 
             is_silent = role is AddressRole.STANDBY and link.answer is not AddressRole.ACTIVE
             if report != link.report or is_silent != link.is_silent:
-                if role is AddressRole.UNCONFIRMED and link.answer is AddressRole.ACTIVE:
+                if role is AddressRole.UNCONFIRMED and link.answer is not AddressRole.STANDBY:
                     link.answer = None  # Only a read that begins from now on confirms it.
                 link.report = report
                 link.pod_uid = report.pod_uid
@@ -216,6 +217,9 @@ class Roles:
         elif report.role is AddressRole.STANDBY and link.answer is not AddressRole.ACTIVE:
             # A request that releases it may still be on its way. This write makes that fail.
             self._take(link, report, stored)
+        elif report.role in (AddressRole.ACTIVE, None) and not self._fails_over(stored):
+            # With a role, a loss of carrier would mute the link, and only a running agent would unmute it.
+            self._answer(link, report, AddressRole.PERMANENT)
         else:
             self._answer(link, report, AddressRole.ACTIVE)
 
@@ -277,12 +281,19 @@ class Roles:
     def _answer(self, link: _Link, report: _Report, role: AddressRole) -> None:
         with self._lock:
             # After a newer report, the lease is in the queue again.
-            if link.answer is role or (role is AddressRole.ACTIVE and link.report is not report):
+            if link.answer is role or (role is not AddressRole.STANDBY and link.report is not report):
                 return
             link.answer = role
             if role is AddressRole.ACTIVE:
                 link.is_silent = False
         self._changed(link.lease)
+
+    def _fails_over(self, reservation: Reservation) -> bool:
+        if _failover.read(reservation) is not None:
+            return True
+        # The controller marks a reservation only once its holder has started.
+        pool = valid_pool(find(self._cluster, api_path(POOLS, reservation.pool)))
+        return pool is not None and bool(pool.failover_seconds)
 
     def _is_wanted(self, reservation: Reservation) -> bool:
         pool = valid_pool(find(self._cluster, api_path(POOLS, reservation.pool)))

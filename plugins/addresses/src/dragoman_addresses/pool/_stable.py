@@ -217,6 +217,11 @@ class StableAddresses:
             self._roles.remove(lease)
         return answer
 
+    def end_role(self, lease: str, answer: AssignedAddresses) -> None:
+        """Treat a holder whose link no longer has a role like any other."""
+        self.record(lease, answer)
+        self._queue.add(answer.state[STATE_KEY])  # Failover may have been turned on meanwhile.
+
     @contextlib.contextmanager
     def reassigning(self, lease: AddressLease, identity: Identity | None) -> Iterator[None]:
         """Keep a lease's reservation while the block assigns it other addresses, and give up the one that is left over.

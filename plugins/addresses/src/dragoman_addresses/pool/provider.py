@@ -145,7 +145,7 @@ class PoolProvider:
     def choose_role(self, request: ChooseRole) -> AddressRole | None:
         """Return whether the link holds its fixed address, or stands by for it."""
         session = self._session
-        return session.roles.choose(request) if session else None
+        return session.choose_role(request) if session else None
 
 
 class _Session:
@@ -397,6 +397,12 @@ class _Session:
             yield
         finally:
             self._lock.release()
+
+    def choose_role(self, request: ChooseRole) -> AddressRole | None:
+        answer, assigned = self.roles.choose(request), request.lease.assigned
+        if answer is AddressRole.PERMANENT and assigned and assigned.role is None:
+            self._stable.end_role(request.lease.id, assigned)
+        return answer
 
     def is_standby(self, lease: str) -> bool:
         return not self._stable.is_first_holder(lease)
