@@ -4,7 +4,7 @@ A device is *held* while a prepared claim has it. The ledger is needed because a
 it is in a pod. A device is withheld if another manager has its name or its hardware, or if it breaks the *host-link
 rule*: it would take a link that the node or another device needs (see ``host_links``).
 
-A *row* is the ledger's entry for a device of a prepared claim. The *topology* is the host's links and their relations.
+The *topology* is the host's links and their relations.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence

@@ -3,9 +3,9 @@
 A manager is scanned on a timer, and soon after a *hint* that its devices may have changed. The lists are merged with
 the ledger and the host's links into the inventory, from which devices are published and prepared.
 
-A *row* is the ledger's entry for a prepared device. The *topology* is the host's links and how they build on each
-other. A device *takes* a host link if nobody else can use the link while the device is in use, as with a NIC that moves
-into a pod. A manager is *degraded* while its list may be stale.
+The *topology* is the host's links and how they build on each other. A device *takes* a host link if nobody else can use
+the link while the device is in use, as with a NIC that moves into a pod. A manager is *degraded* while its list may be
+stale.
 """
 
 import asyncio

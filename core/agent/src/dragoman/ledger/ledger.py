@@ -293,6 +293,10 @@ class Ledger:
         self._check_open()
         return self._allocations.get(key)
 
+    def latest(self, row: AllocationRow) -> AllocationRow:
+        """Return a row as it is stored now, or the argument if it has been deleted."""
+        return self.allocation(row.key) or row
+
     def put_allocations(self, rows: Sequence[AllocationRow]) -> None:
         """Insert or replace rows in one transaction. Raises ``IllegalTransition`` and then writes none.
 

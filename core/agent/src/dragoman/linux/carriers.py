@@ -30,8 +30,9 @@ class Carriers:
             states = {key: change.states for key, change in changes.items()}
             histories = {key: [_works(link) for link in links] or [False] for key, links in states.items()}
 
-            self._veths = {key: link for key, link in self._veths.items() if key in records and key not in states}
-            self._veths |= {key: links[-1] for key, links in states.items() if links and links[-1].kind == "veth"}
+            unchanged = {key: link for key, link in self._veths.items() if key in records and key not in states}
+            changed = {key: links[-1] for key, links in states.items() if links and links[-1].kind == "veth"}
+            self._veths = unchanged | changed
             dead = _dead_host_links() if self._veths else set()
 
         for key, veth in self._veths.items():

@@ -3,8 +3,7 @@
 Each claim has a *worker*. In one *pass*, the worker observes the claim, decides on a *step* such as prepare or attach,
 and runs it, until no step is left. Kubelet calls, runtime events and timers only request passes.
 
-Two more words recur. A *row* is the ledger's record of an allocated device or of its attachment to a pod. A *guard* is
-a CDI spec without which the runtime refuses a device's containers: it is *open* while its file exists.
+A *guard* is a CDI spec without which the runtime refuses a device's containers: it is *open* while its file exists.
 
 Start at ``decide`` (what happens next) and ``worker`` (the loop itself).
 """

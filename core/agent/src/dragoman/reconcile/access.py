@@ -69,11 +69,12 @@ def _is_own_parameter(context: EngineContext, device: str) -> bool:
 
 
 async def _check_prepared_claim(context: EngineContext, claim: Claim, rows: Sequence[AllocationRow]) -> None:
-    """Refuse a claim that has only further pods. In doubt, the check of each sandbox decides."""
+    """Check a claim none of whose pods has had its devices. In doubt, the check of each sandbox decides."""
     known = filter(None, (admitted_pods.reported(claim, context.driver), *(row.admitted for row in rows)))
     pods = {consumer.uid for consumer in claim.reserved_for}
     is_for_group = any(consumer.resource != "pods" for consumer in claim.reserved_for)
-    if is_for_group or any(each.guest is not None or not pods.isdisjoint(each.uids) for each in known):
+    may_be_admitted = any(admitted.guest is not None or pods.intersection(admitted.uids) for admitted in known)
+    if is_for_group or may_be_admitted:
         return
     networks = {result.network_name for result in claim.results_of(context.driver)}
     await _check_networks(context, networks - {""}, claim.namespace, TIMEOUT, {})
@@ -90,41 +91,43 @@ async def admit(
     context: EngineContext, rows: Sequence[AllocationRow], running: RunningSandbox, seconds: float = TIMEOUT
 ) -> None:
     """Store that a sandbox's pod gets these devices. Raises ``UnusableClaim`` if it may not have one of them."""
-    sandbox, rows = running.sandbox, [row for row in rows if row.network]
-    unchecked = {row.network_name for row in rows if not _keeps(context, row, running)}
+    sandbox = running.sandbox
+    rows = [row for row in rows if row.network]
+    unchecked = {row.network_name for row in rows if not _is_exempt(context, row, running)}
     await _check_networks(context, unchecked, sandbox.pod_namespace, seconds, running.last_namespace_labels)
 
     # Read again, because a row may have changed during the check.
     current = list(filter(None, (context.ledger.allocation(row.key) for row in rows)))
-    admitted = [_passed_to(context, row, sandbox.pod_uid, sandbox.labels) for row in current]
+    admitted = [_with_admitted(context, row, sandbox.pod_uid, sandbox.labels) for row in current]
     if admitted != current:
         context.ledger.put_allocations(admitted)
 
 
 def remember(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> AllocationRow:
     """Admit the pod that has a link, which release 0.1.9 has not stored. Returns the row as it is then."""
-    row = context.ledger.allocation(row.key) or row
+    row = context.ledger.latest(row)
     if not (row.network and row.serves_pods and attachment.state is AttachmentState.ATTACHED):
         return row
-    admitted = _passed_to(context, row, attachment.pod_uid, attachment.pod_labels)
+    admitted = _with_admitted(context, row, attachment.pod_uid, attachment.pod_labels)
     if admitted is not row:
         context.ledger.put_allocations([admitted])
     return admitted
 
 
-def _keeps(context: EngineContext, row: AllocationRow, running: RunningSandbox) -> bool:
+def _is_exempt(context: EngineContext, row: AllocationRow, running: RunningSandbox) -> bool:
     sandbox = running.sandbox
     if row.admitted.include(sandbox.pod_uid, sandbox.labels):
         return True
     return running.has_containers if row.device_nodes_only else returning.has_had(context, row, sandbox.id)
 
 
-def _passed_to(context: EngineContext, row: AllocationRow, uid: str, labels: Mapping[str, str]) -> AllocationRow:
+def _with_admitted(context: EngineContext, row: AllocationRow, uid: str, labels: Mapping[str, str]) -> AllocationRow:
     """Return the row with this pod admitted. That is the same object if nothing has to be stored."""
     uids = {uid}
     if row.device_nodes_only:  # Several pods can have such a device at once.
         present = {running.sandbox.pod_uid for running in context.sandboxes.running.values()}
-        uids |= present.union(consumer.uid for consumer in row.reserved_for).intersection(row.admitted.uids)
+        present.update(consumer.uid for consumer in row.reserved_for)
+        uids |= present.intersection(row.admitted.uids)
 
     guest = guest_of(labels)
     if uids == set(row.admitted.uids) and guest in (None, row.admitted.guest):

@@ -11,6 +11,7 @@ These writes are not synced, because that would delay each pod's start.
 import enum
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
+from typing import NamedTuple
 
 import msgspec
 from loguru import logger
@@ -35,6 +36,11 @@ class _Change(enum.StrEnum):
     LOSES = "loses"
 
 
+class _Pod(NamedTuple):
+    name: str
+    uid: str
+
+
 class _PodAddress(msgspec.Struct, frozen=True, kw_only=True):
     """One address of one device of a pod."""
 
@@ -49,7 +55,7 @@ class _PodAddress(msgspec.Struct, frozen=True, kw_only=True):
     pod_uid: str
 
 
-class _Entry(msgspec.Struct, frozen=True, omit_defaults=True):
+class _Assignment(msgspec.Struct, frozen=True, omit_defaults=True):
     subject: _PodAddress
     role: AddressRole = AddressRole.ACTIVE
     is_from_manager: bool = False
@@ -61,8 +67,8 @@ class _Line(msgspec.Struct, frozen=True, omit_defaults=True):
     cause: str = ""
 
 
-class _Stored(msgspec.Struct, frozen=True, omit_defaults=True):
-    entries: tuple[_Entry, ...] = ()
+class _StoredLog(msgspec.Struct, frozen=True, omit_defaults=True):
+    entries: tuple[_Assignment, ...] = ()
     unlogged: tuple[_Line, ...] = ()
 
 
@@ -94,24 +100,27 @@ class AddressLog:
         """Log what has changed in a claim. Without ``of_managers``, the managers' addresses count as unchanged."""
         if self._ledger.rebuilt and not self._ledger.knows(claim_uid):
             return  # Its rows may come back.
-        before = self._stored.get(claim_uid, _Stored()).entries
-        entries: list[_Entry] = []
+        before = self._stored.get(claim_uid, _StoredLog()).entries
+        assignments: list[_Assignment] = []
         for row in self._ledger.of_claim(claim_uid):
-            entries += self._entries(row, [entry for entry in before if entry.subject.device == row.key], of_managers)
-        self._record(claim_uid, entries)
+            of_device = [assignment for assignment in before if assignment.subject.device == row.key]
+            assignments += self._assignments(row, of_device, of_managers)
+        self._record(claim_uid, assignments)
 
     def took_over(self, row: AllocationRow) -> None:
         """Log that the target of a guest's migration is no longer muted, which its row does not show."""
         self.update(row.claim.uid)
         if row.role:
             return
-        entries = [
-            msgspec.structs.replace(entry, role=AddressRole.ACTIVE) if entry.subject.device == row.key else entry
-            for entry in self._stored.get(row.claim.uid, _Stored()).entries
-        ]
-        self._record(row.claim.uid, entries)
+        assignments = list(self._stored.get(row.claim.uid, _StoredLog()).entries)
+        for index, assignment in enumerate(assignments):
+            if assignment.subject.device == row.key:
+                assignments[index] = msgspec.structs.replace(assignment, role=AddressRole.ACTIVE)
+        self._record(row.claim.uid, assignments)
 
-    def _entries(self, row: AllocationRow, before: Sequence[_Entry], of_managers: ManagerData | None) -> list[_Entry]:
+    def _assignments(
+        self, row: AllocationRow, before: Sequence[_Assignment], of_managers: ManagerData | None
+    ) -> list[_Assignment]:
         """Return the addresses that a device has in pods now. ``before`` are those of the last comparison."""
         attachment = self._ledger.attachment(row.key)
         if attachment and attachment.state is AttachmentState.DETACHING:
@@ -120,54 +129,56 @@ class AddressLog:
         if pods is None:
             return list(before)
 
-        pod_uids = {uid for _, uid in pods}
-        before = [entry for entry in before if entry.subject.pod_uid in pod_uids]
+        pod_uids = {pod.uid for pod in pods}
+        before = [assignment for assignment in before if assignment.subject.pod_uid in pod_uids]
         role = _role(row, before)
 
-        entries: dict[tuple[str, str], _Entry] = {}
+        assignments: dict[tuple[str, str], _Assignment] = {}
         if attachment and (link := attachment.attached):
             ips = (*link.ips, *link.autoconfigured)
             in_pod = NetworkData(interface_name=link.interface, hardware_address=link.mac, ips=ips)
             for subject in _pod_addresses(row, pods, in_pod):
-                entries[subject.pod_uid, subject.address] = _Entry(subject, role)
+                assignments[subject.pod_uid, subject.address] = _Assignment(subject, role)
 
         if of_managers is None:
-            described = [entry.subject for entry in before if entry.is_from_manager]
+            described = [assignment.subject for assignment in before if assignment.is_from_manager]
         else:
             described = list(_pod_addresses(row, pods, of_managers.get(row.key) or NetworkData()))
         for subject in described:
-            entries.setdefault((subject.pod_uid, subject.address), _Entry(subject, role, is_from_manager=True))
-        return list(entries.values())
+            assignments.setdefault((subject.pod_uid, subject.address), _Assignment(subject, role, is_from_manager=True))
+        return list(assignments.values())
 
-    def _pods(self, row: AllocationRow, attachment: AttachmentRow | None) -> list[tuple[str, str]] | None:
-        """Return the name and UID of each pod that has a device, or None until the runtime has listed its sandboxes."""
+    def _pods(self, row: AllocationRow, attachment: AttachmentRow | None) -> list[_Pod] | None:
+        """Return the pods that have a device, or None until the runtime has listed its sandboxes."""
         if attachment:
-            return [(attachment.pod_name, attachment.pod_uid)] if attachment.state is AttachmentState.ATTACHED else []
+            is_attached = attachment.state is AttachmentState.ATTACHED
+            return [_Pod(attachment.pod_name, attachment.pod_uid)] if is_attached else []
         if not (row.device_nodes_only and row.serves_pods) or row.failure:
             return []
         if all(consumer.resource == "pods" for consumer in row.reserved_for):
-            return [(consumer.name, consumer.uid) for consumer in row.reserved_for]
+            return [_Pod(consumer.name, consumer.uid) for consumer in row.reserved_for]
         # The claim is reserved for a group, and only the runtime knows that group's pods.
         users = self._users(row)
-        return None if users is None else [(sandbox.pod_name, sandbox.pod_uid) for sandbox in users]
+        return None if users is None else [_Pod(sandbox.pod_name, sandbox.pod_uid) for sandbox in users]
 
-    def _record(self, claim_uid: str, entries: Sequence[_Entry]) -> None:
+    def _record(self, claim_uid: str, assignments: Sequence[_Assignment]) -> None:
         is_late = claim_uid in self._from_previous_run
         self._from_previous_run.discard(claim_uid)
-        before, after = self._stored.get(claim_uid, _Stored()), _Stored(tuple(entries))
+        before = self._stored.get(claim_uid, _StoredLog())
+        after = _StoredLog(tuple(assignments))
         if before == after:
             return
 
-        if lines := (*before.unlogged, *_lines(before.entries, entries)):
-            self._store(claim_uid, _Stored(after.entries, lines))
+        if lines := (*before.unlogged, *_lines(before.entries, assignments)):
+            self._store(claim_uid, _StoredLog(after.entries, lines))
         for line in lines:
             _log(line, is_late=is_late)
         self._store(claim_uid, after)
 
-    def _store(self, claim_uid: str, stored: _Stored) -> None:
+    def _store(self, claim_uid: str, stored: _StoredLog) -> None:
         # The ledger reports its failure as a problem of the node. It must not hold back a pod or a line.
         with suppress(LedgerError):
-            if stored == _Stored():
+            if stored == _StoredLog():
                 self._stored.pop(claim_uid, None)
                 self._ledger.delete_meta(_PREFIX + claim_uid)
             else:
@@ -175,10 +186,10 @@ class AddressLog:
                 self._ledger.set_meta(_PREFIX + claim_uid, msgspec.json.encode(stored).decode(), durable=False)
 
 
-def _load(ledger: Ledger) -> Iterator[tuple[str, _Stored]]:
+def _load(ledger: Ledger) -> Iterator[tuple[str, _StoredLog]]:
     for claim_uid, text in ledger.meta_under(_PREFIX).items():
         try:
-            yield claim_uid, msgspec.json.decode(text, type=_Stored)
+            yield claim_uid, msgspec.json.decode(text, type=_StoredLog)
         except msgspec.MsgspecError as error:
             logger.warning(
                 "the logged addresses of claim {} cannot be read, and are logged again: {}", claim_uid, error
@@ -187,7 +198,7 @@ def _load(ledger: Ledger) -> Iterator[tuple[str, _Stored]]:
                 ledger.delete_meta(_PREFIX + claim_uid)
 
 
-def _role(row: AllocationRow, before: Sequence[_Entry]) -> AddressRole:
+def _role(row: AllocationRow, before: Sequence[_Assignment]) -> AddressRole:
     if row.role:
         return row.role
     if row.addresses and row.addresses.shared and row.target:
@@ -196,8 +207,8 @@ def _role(row: AllocationRow, before: Sequence[_Entry]) -> AddressRole:
     return AddressRole.ACTIVE
 
 
-def _pod_addresses(row: AllocationRow, pods: Iterable[tuple[str, str]], data: NetworkData) -> Iterator[_PodAddress]:
-    for pod, pod_uid in pods:
+def _pod_addresses(row: AllocationRow, pods: Iterable[_Pod], data: NetworkData) -> Iterator[_PodAddress]:
+    for pod in pods:
         for address in data.ips:
             yield _PodAddress(
                 device=row.key,
@@ -207,15 +218,15 @@ def _pod_addresses(row: AllocationRow, pods: Iterable[tuple[str, str]], data: Ne
                 mac=data.hardware_address or "",
                 interface=data.interface_name or "",
                 namespace=row.claim.namespace,
-                pod=pod,
-                pod_uid=pod_uid,
+                pod=pod.name,
+                pod_uid=pod.uid,
             )
 
 
-def _lines(before: Sequence[_Entry], after: Sequence[_Entry]) -> Iterator[_Line]:
+def _lines(before: Sequence[_Assignment], after: Sequence[_Assignment]) -> Iterator[_Line]:
     """Yield the losses, and then the gains."""
-    old_roles = {entry.subject: entry.role for entry in before}
-    new_roles = {entry.subject: entry.role for entry in after}
+    old_roles = {assignment.subject: assignment.role for assignment in before}
+    new_roles = {assignment.subject: assignment.role for assignment in after}
     for subject, role in old_roles.items():
         new_role = new_roles.get(subject)
         if role is AddressRole.ACTIVE and new_role is not AddressRole.ACTIVE:

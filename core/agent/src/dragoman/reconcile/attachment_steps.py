@@ -3,7 +3,6 @@
 A claim's worker runs them. The device's manager does the moving, and the link plugins run before and after it. The
 attachment's row in the ledger records how far the step has come.
 
-A device's *guard* is a CDI spec that its containers need. They can start only while it is open, which means written.
 The *snapshot* is a link's configuration on the host before the move, which a detach restores. A network namespace is
 *hidden* if the agent cannot open it although nothing shows that it has ended.
 
@@ -26,7 +25,16 @@ from dragoman.model.claims.addresses import once_used
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import as_prepared
 from dragoman.plugins.hooks import PluginMissing
-from dragoman.reconcile import access, link_steps, muting, pod_forwarding, returning, routers, standby, tag_filters
+from dragoman.reconcile import (
+    access,
+    link_steps,
+    migration_targets,
+    pod_forwarding,
+    returning,
+    role_steps,
+    routers,
+    tag_filters,
+)
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Presence
 from dragoman_hookspecs import (
@@ -76,7 +84,7 @@ async def attach(
     snapshot = next((result for result in results if isinstance(result, dict)), None)  # the checks return None
 
     router = await routers.of_pod(context, row, sandbox)
-    row = await muting.before_attach(context, row)
+    row = await role_steps.before_attach(context, row)
 
     # Store the ATTACHING row before anything changes, so that a detach can undo whatever follows.
     attachment = AttachmentRow.of(row.key, sandbox, netns, snapshot)
@@ -85,7 +93,7 @@ async def attach(
     await pod_forwarding.turn_off_ipv6(context, row, attachment)
     if router:
         await routers.close_cluster(context, row, attachment, router)
-    await standby.mute(context, row, attachment)  # The target of a guest's migration must not send yet.
+    await migration_targets.mute(context, row, attachment)
     await tag_filters.before_move(context, row, attachment)
     await link_steps.run(context, "before_attach", row, attachment)
     await _finish_attach(context, row, attachment, probe)
@@ -114,7 +122,7 @@ async def _finish_attach(
             probing = replace(probing, safeguards=replace(probing.safeguards, muted=True))
         request = context.with_siblings(row, probing)
         attached = await context.hooks.attach_device(row.manager, request, netns, attachment.pod_name)
-        await muting.after_move(context, row, attachment, attached.interface)
+        await role_steps.after_move(context, row, attachment, attached.interface)
         await tag_filters.after_move(context, row, attachment)
     if attachment.inherits_forwarding is None:
         was_on = await pod_forwarding.turn_off_ipv4(context, row, attachment, attached.interface)
@@ -132,13 +140,13 @@ async def _finish_attach(
 
     context.ledger.put_attachments([replace(attachment, state=AttachmentState.ATTACHED)])
     _record_first_use(context, row)
-    muting.after_attach(context, row, attachment)
+    role_steps.after_attach(context, row, attachment)
     _log(row, sandbox, f"is in {sandbox}" + (f" as {attached.interface}" if attached.interface else ""))
 
 
 def _record_first_use(context: EngineContext, row: AllocationRow) -> None:
     """Store that a link has had addresses that outlast its pod. That costs one fsync in the life of those addresses."""
-    row = context.ledger.allocation(row.key) or row
+    row = context.ledger.latest(row)
     if row.addresses and row.addresses.is_mac_unproven:
         context.ledger.put_allocations([replace(row, addresses=once_used(row.addresses))])
 

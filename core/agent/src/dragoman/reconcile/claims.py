@@ -3,8 +3,8 @@
 Each claim has a *worker*, which brings its devices to the desired state in reconcile *passes* (see ``worker``). Each
 call here requests a pass, waits for it, and turns its outcome into the caller's answer.
 
-A *row* is the ledger's entry for one device of a claim. If the ledger was lost, a *rebuild* restores the rows from the
-claims' status on the API server, and calls for such a claim wait for it.
+If the ledger was lost, a *rebuild* restores the rows from the claims' status on the API server, and calls for such a
+claim wait for it.
 
 A prepare waits for these things, in this order, and for each only if it concerns the claim. Before the pass:
 

@@ -1,8 +1,7 @@
 """The dependencies that all parts of the reconcile loop share, and their common queries of the ledger.
 
-A *row* is the ledger's entry for one device of a claim, and a *record* is a row in the form that plugins get.
-The *host-link rule* refuses a device whose host link is needed for something else (see ``model.devices.host_links``).
-A device's *guard* is the CDI spec without which its containers cannot start.
+A *record* is a ledger row in the form that plugins get. The *host-link rule* refuses a device whose host link is needed
+for something else (see ``model.devices.host_links``).
 """
 
 from collections.abc import Sequence
@@ -67,7 +66,7 @@ class EngineContext:
     tag_filters: dict[AttachmentKey, TagFilter] = field(default_factory=dict)
     """The rules of ``tag_filters``, for the links of untagged Networks."""
     just_assigned: set[AllocationKey] = field(default_factory=set)
-    """The active links that this run of the agent has had assigned, and has not attached yet. See ``muting``."""
+    """The active links that this run of the agent has had assigned, and has not attached yet. See ``role_steps``."""
     reallocated: ReallocatedClaims = field(init=False)
     address_log: AddressLog = field(init=False)
     early_probes: EarlyProbes = field(init=False)

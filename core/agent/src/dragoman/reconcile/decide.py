@@ -5,11 +5,11 @@ no side effects: the claim's worker runs the step and asks again.
 
 The table of steps in docs/development/architecture.md is generated from ``RULES``.
 
-A device's *guard* is a CDI spec that its containers need. They can start only while it is open, which means written.
-An *attachment* is the ledger's row for a device in a pod sandbox. A device has *drifted* if its settings differ from
-its parameters. A *redundant port* is a device of which a link in the pod, such as a bond, has several and needs one.
-A *row* is the ledger's entry for one device of a claim. A claim is *orphaned* if it still has rows, although it is
-neither allocated nor in use. In the rules, ``c`` is the ``ClaimState`` and ``d`` a ``DeviceState``.
+A device's *guard* is a CDI spec that its containers need. They can start only while it is open, which means written. An
+*attachment* is the ledger's row for a device in a pod sandbox. A device has *drifted* if its settings differ from its
+parameters. A *redundant port* is a device of which a link in the pod, such as a bond, has several and needs one. A
+claim is *orphaned* if it still has rows, although it is neither allocated nor in use. In the rules, ``c`` is the
+``ClaimState`` and ``d`` a ``DeviceState``.
 """
 
 import enum

@@ -4,8 +4,8 @@ A device has up to two CDI specs. Its own spec has its *edits*: the environment 
 a container gets. Its *guard* is written only once the device is in the pod, which makes containers wait until then.
 With a *single spec*, the guard carries the edits too, and the device has no spec of its own.
 
-A *row* is the ledger's entry for one device of a claim, and its ``target`` is what gets attached. A *redundant port* is
-one of several ports of a link in the pod, such as a bond, that works without it.
+A row's ``target`` is what gets attached. A *redundant port* is one of several ports of a link in the pod, such as a
+bond, that works without it.
 """
 
 from collections.abc import Mapping, Sequence

@@ -4,10 +4,9 @@ A link plugin acts on a link if the device's parameters *name* it, or if it acts
 for an attach and in reverse for a detach. An attachment's row in the ledger lists them before the first one runs, so
 that a detach knows whose work to undo.
 
-An *attachment* is a device's stay in one pod sandbox. A *difference* is a plugin's text about what it has to repair on
-a link, and a link's *drift* is its differences by plugin. A *row* is the ledger's entry for one device of a claim, and
-its ``target`` is what gets attached. A plugin's *plan* is what its hook ``plan_link`` returned for a link. The plan is
-stored in the attachment, and is ``pending`` while the plugin has yet to run for a link that was attached without it.
+A *difference* is a plugin's text about what it has to repair on a link, and a link's *drift* is its differences by
+plugin. A plugin's *plan* is what its hook ``plan_link`` returned for a link. The plan is stored in the attachment, and
+is ``pending`` while the plugin has yet to run for a link that was attached without it.
 
 An idle plugin gets an empty plan and no calls for a new link that does not name it (see ``plugins.idleness``).
 """

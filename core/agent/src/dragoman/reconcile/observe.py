@@ -3,10 +3,8 @@
 Each claim's worker has an ``Observer`` and asks it before every step. The observer also chooses the pod sandbox that
 should have the claim's devices.
 
-A device's *guard* is the CDI spec without which its containers cannot start; it is *open* while it is written. A
-network namespace is *hidden* if the agent cannot open it although nothing shows that it has ended.
-A *row* is the ledger's entry for one device of the claim, and an *attachment* its entry for a device in a sandbox.
-The claim's *files* are its CDI specs and its metadata.
+A network namespace is *hidden* if the agent cannot open it although nothing shows that it has ended. The claim's
+*files* are its CDI specs and its metadata.
 """
 
 from collections import defaultdict

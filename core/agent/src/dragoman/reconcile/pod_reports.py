@@ -3,7 +3,6 @@
 A writer may, for example, list them in an annotation of the pod. A pod is reported before its first container starts,
 and again whenever its devices change. Each pod has a background task that retries until the report succeeds.
 
-A *row* is the ledger's entry for one device of a claim, and an *attachment* its entry for a device in a pod sandbox.
 The *engine* is the reconcile loop, which brings a claim's devices to the desired state in *passes*.
 """
 

@@ -4,7 +4,7 @@ First the address providers and the managers get all their records from the ledg
 or recreate their devices. Then every claim is reconciled, and leftover files are removed. A manager that fails is
 retried. One that is slow goes on in the background, and its lock holds back only its own claims.
 
-A *row* is the ledger's entry for one device of a claim, and a *record* is a row in the form that plugins get.
+A *record* is a ledger row in the form that plugins get.
 While ``ledger.rebuilt`` is True, rows may be missing because the ledger was lost. No leftovers are removed then.
 
 After a reboot every device counts as lost until its manager has recovered it, because IOMMU groups, RDMA names and

@@ -3,9 +3,8 @@
 A claim's worker calls its ``Reporter`` at the end of each reconcile pass, and at once for a lost or changed device.
 The reporter remembers what it has reported, so each change is reported once.
 
-A *pass* is one run of the worker's steps, such as attach or repair. A *row* is the ledger's entry for one device of the
-claim, and its ``target`` is what gets attached, such as a link. A device has *drifted* if its settings differ from its
-parameters. A device is *lost* if it has disappeared and has yet to be restored.
+A device has *drifted* if its settings differ from its parameters. A device is *lost* if it has disappeared and has yet
+to be restored.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence

@@ -33,7 +33,9 @@ class Router:
         if not self.links[key].forwarding:
             return ()
         networks = []
-        for link in (link for other, link in self.links.items() if other != key and link.forwarding):
+        for other_key, link in self.links.items():
+            if other_key == key or not link.forwarding:
+                continue
             networks += [str(ip_network(address, strict=False)) for address in link.addresses]
             networks += [str(route.network) for route in link.routes]
             if link.dhcp_default_route:

@@ -1,7 +1,4 @@
-"""Caches values that are computed from ledger rows, for checks that repeat every few seconds and rarely see changes.
-
-A *row* is the ledger's entry for one device of a claim, and an *attachment* its entry for a device in a pod.
-"""
+"""Caches values that are computed from ledger rows, for checks that repeat every few seconds and rarely see changes."""
 
 from collections.abc import Callable, Sequence
 from itertools import groupby

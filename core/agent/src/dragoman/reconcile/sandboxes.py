@@ -3,12 +3,9 @@
 Each event updates the table of running sandboxes, requests reconcile passes for the pod's claims, and waits for them.
 The runtime does not wait long, so an event has a *budget* of seconds after which it is answered regardless.
 
-A device's *guard* is a CDI spec that is written only once the device is in the pod. Until then the guard is *closed*,
-and the runtime cannot create the containers that use the device.
+Until a device is in the pod, its guard is closed, and the runtime cannot create the containers that use it.
 
-A *pass* is one run of a claim's worker, which attaches or detaches whatever is due. A *row* is the ledger's entry for
-one device of a claim, and an *attachment* its entry for a device in a sandbox. The ledger does not always know which
-claims a pod uses, so ``PodLookup`` may have to ask the API server.
+The ledger does not always know which claims a pod uses, so ``PodLookup`` may have to ask the API server.
 """
 
 import asyncio
@@ -203,7 +200,7 @@ class SandboxService:
             await self._wait(self._workers.request(row.claim.uid for row in rows if not row.failure), deadline)
 
         for row in rows:
-            current = self._context.ledger.allocation(row.key) or row
+            current = self._context.ledger.latest(row)
             if current.failure or current.prepared != row.prepared:
                 return f"{row.short_title}: {current.failure or 'it has just been restored with other device nodes'}"
         return ""

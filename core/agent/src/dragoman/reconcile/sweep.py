@@ -1,7 +1,7 @@
 """Periodically reconciles every claim, to catch what no event announces: orphans, lost status and kernel events.
 
-A claim is *orphaned* if its devices are still prepared although the kubelet will never unprepare it. A *row* is the
-ledger's entry for one device of a claim. Each claim has a *worker*, which reconciles it in *passes*.
+A claim is *orphaned* if its devices are still prepared although the kubelet will never unprepare it. Each claim has a
+*worker*, which reconciles it in *passes*.
 """
 
 import asyncio

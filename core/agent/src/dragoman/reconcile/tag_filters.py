@@ -1,8 +1,8 @@
 """Has a link plugin keep the pods of untagged Networks out of the closed VLANs of their parent.
 
 The plugin's rule follows the closed VLANs while the pod runs. A link with ``vlanTrunk`` and a pod with ``NET_ADMIN``
-get none, because tags are their business. A guest's pod has the rule until KubeVirt has taken the link for the guest.
-That needs ``NET_ADMIN``, and so a tenant cannot imitate it, as it can the pod's labels and owner.
+get none, because they are meant to send tags. A guest's pod has the rule until KubeVirt has taken the link for the
+guest. That needs ``NET_ADMIN``, and so a tenant cannot imitate it, as it can the pod's labels and owner.
 
 The plugin does not run among the attach's steps, and the ledger stores nothing of it. So its failure neither holds a
 pod back nor makes a device unhealthy, and an agent that lacks the plugin has nothing to undo. The rule ends with the
@@ -47,7 +47,7 @@ async def after_move(context: EngineContext, row: AllocationRow, attachment: Att
     try:
         may_tag = await wait_for(context.clock, _LOOKUP_TIMEOUT, context.node_claims.may_tag(attachment.sandbox.pod))
     except TimeoutError, DragomanError:
-        # Most pods are not spared. The next update finds out, and removes the rule if this one is.
+        # Few pods may send tags. The next update finds out, and removes the rule if this one may.
         await _write(context, row, attachment, vlans, MayTag.NO)
         context.tag_filters[attachment.key].retry_at = context.clock.monotonic()
     else:
@@ -71,18 +71,19 @@ class TagFilters:
         for row, attachment in self._links.values():
             if context.ledger.attached(row.key) != attachment:
                 continue  # It has moved during this update.
-            vlans, known = _closed_vlans(context, row), filters.setdefault(attachment.key, TagFilter())
-            is_due = known.retry_at is not None and context.clock.monotonic() >= known.retry_at
-            is_current = vlans == known.vlans and not is_due
-            if is_current and not known.awaits_guest:
+            vlans = _closed_vlans(context, row)
+            rule = filters.setdefault(attachment.key, TagFilter())
+            is_due = rule.retry_at is not None and context.clock.monotonic() >= rule.retry_at
+            is_current = vlans == rule.vlans and not is_due
+            if is_current and not rule.awaits_guest:
                 continue
             try:
                 may_tag = await _may_tag(context, row, attachment) if vlans else MayTag.NO
             except DragomanError as error:
                 # A running pod may depend on its tags, so it keeps the rule that it has, or stays without one.
                 logger.bind(pod=attachment.sandbox.label).debug("the closed VLANs have to wait: {}", error)
-                known.vlans = vlans
-                _retry_later(context, known)
+                rule.vlans = vlans
+                _retry_later(context, rule)
             else:
                 if not is_current or may_tag is not MayTag.ONCE_TAKEN:
                     await _write(context, row, attachment, vlans, may_tag)
@@ -90,8 +91,8 @@ class TagFilters:
     def failures(self) -> Iterator[tuple[Sandbox, str]]:
         """Yield the sandboxes whose rule could not be loaded, each with the reason."""
         for _, attachment in self._links.values():
-            if (known := self._context.tag_filters.get(attachment.key)) and known.error:
-                yield attachment.sandbox, known.error
+            if (rule := self._context.tag_filters.get(attachment.key)) and rule.error:
+                yield attachment.sandbox, rule.error
 
 
 async def _may_tag(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> MayTag:
@@ -106,7 +107,8 @@ async def _write(
     context: EngineContext, row: AllocationRow, attachment: AttachmentRow, vlans: frozenset[int], may_tag: MayTag
 ) -> None:
     """Call the plugin, and note the outcome."""
-    hooks, dropped = context.hooks.link_plugins, () if may_tag is MayTag.YES else tuple(sorted(vlans))
+    hooks = context.hooks.link_plugins
+    dropped = () if may_tag is MayTag.YES else tuple(sorted(vlans))
     error = ""
     try:
         if plugin := hooks.for_closed_vlans():
@@ -117,18 +119,20 @@ async def _write(
     except DragomanError as failure:
         error = str(failure)
 
-    known = context.tag_filters.setdefault(attachment.key, TagFilter())
-    known.vlans, known.error, known.retry_at = vlans, error if dropped else "", None
-    known.awaits_guest = may_tag is MayTag.ONCE_TAKEN
+    rule = context.tag_filters.setdefault(attachment.key, TagFilter())
+    rule.vlans = vlans
+    rule.error = error if dropped else ""
+    rule.retry_at = None
+    rule.awaits_guest = may_tag is MayTag.ONCE_TAKEN
     if error:
-        _retry_later(context, known)
+        _retry_later(context, rule)
     else:
-        known.retry_seconds = 0.0
+        rule.retry_seconds = 0.0
 
 
-def _retry_later(context: EngineContext, known: TagFilter) -> None:
-    known.retry_seconds = min(max(2 * known.retry_seconds, _FIRST_RETRY), _LAST_RETRY)
-    known.retry_at = context.clock.monotonic() + known.retry_seconds
+def _retry_later(context: EngineContext, rule: TagFilter) -> None:
+    rule.retry_seconds = min(max(2 * rule.retry_seconds, _FIRST_RETRY), _LAST_RETRY)
+    rule.retry_at = context.clock.monotonic() + rule.retry_seconds
 
 
 def _closed_vlans(context: EngineContext, row: AllocationRow) -> frozenset[int]:

@@ -80,7 +80,7 @@ class TakenAddresses:
             await context.early_probes.run(row, probe, gives_up)
         except AddressConflict as conflict:
             progress.early_conflict = conflict
-            ledger.put_allocations([replace(ledger.allocation(row.key) or row, conflicts=conflict.holders)])
+            ledger.put_allocations([replace(ledger.latest(row), conflicts=conflict.holders)])
             await ledger.flush()
         except DeviceError as error:
             logger.bind(claim=row.claim.label, device=row.key.device).info("the attach probes again: {}", error)
@@ -90,25 +90,27 @@ class TakenAddresses:
         context, ledger = self._context, self._context.ledger
         progress = self._progress.setdefault(row.key, _Progress())
         if row.conflicts and not progress.early_conflict and not ledger.attachment(row.key):
-            row = await self._follow_source(row)
+            row = await self._reassign_if_edited(row)
 
         while True:
             try:
-                await self._try(row, sandbox, progress, check_names=check_names)
+                await self._attach_once(row, sandbox, progress, check_names=check_names)
             except AddressConflict as conflict:
                 if not (row.safeguards and row.safeguards.probe):
                     raise
                 # Stored first, so that no kill or failure below makes the agent forget it.
-                row = replace(ledger.allocation(row.key) or row, conflicts={**row.conflicts, **conflict.holders})
+                row = replace(ledger.latest(row), conflicts={**row.conflicts, **conflict.holders})
                 ledger.put_allocations([row])
                 progress.silent_probes = 0
                 if attachment := ledger.attachment(row.key):
                     await attachment_steps.detach(context, row, attachment, edits)
-                row = await self._replace(ledger.allocation(row.key) or row, sandbox, conflict, progress)
+                row = await self._replace(ledger.latest(row), sandbox, conflict, progress)
             else:
                 return
 
-    async def _try(self, row: AllocationRow, sandbox: Sandbox, progress: _Progress, *, check_names: bool) -> None:
+    async def _attach_once(
+        self, row: AllocationRow, sandbox: Sandbox, progress: _Progress, *, check_names: bool
+    ) -> None:
         """Attach a device with its present addresses. Raises ``AddressConflict``."""
         if conflict := progress.early_conflict:
             progress.early_conflict = None
@@ -142,21 +144,23 @@ class TakenAddresses:
         except ProbeUnfinished as error:
             progress.silent_probes += 1
             problem = f"{was_used}; the pod starts once {SILENT_PROBES} probes in a row get no answer"
-            raise self._wait(progress, problem) from error
+            raise self._postpone(progress, problem) from error
         except AddressConflict, AttachPending, LinkMissing:
             raise
         except DeviceError as error:
             progress.silent_probes = 0
-            raise self._wait(progress, f"{was_used}, and the pod waits until it can probe again: {error}") from error
-        ledger.put_allocations([replace(ledger.allocation(row.key) or row, conflicts={})])
+            raise self._postpone(
+                progress, f"{was_used}, and the pod waits until it can probe again: {error}"
+            ) from error
+        ledger.put_allocations([replace(ledger.latest(row), conflicts={})])
 
-    def _wait(self, progress: _Progress, problem: str) -> DeviceError:
+    def _postpone(self, progress: _Progress, problem: str) -> DeviceError:
         """Put off the next probe, and return the error of the attaches until then."""
         progress.problem = problem
         progress.next_probe_at = self._context.clock.monotonic() + PROBE_INTERVAL
         return DeviceError(problem)
 
-    async def _follow_source(self, row: AllocationRow) -> AllocationRow:
+    async def _reassign_if_edited(self, row: AllocationRow) -> AllocationRow:
         """Return the row with the addresses that its provider assigns now, as after a fixed one was corrected."""
         if row.addresses is None:
             return row
@@ -176,19 +180,21 @@ class TakenAddresses:
         """Store and return the row with other addresses. Raises ``DeviceError`` if the pod has to wait."""
         context, taken = self._context, conflict.holders
         waits = f"{conflict}; the pod waits until that address is free"
-        if not (taken.keys() <= _assigned(row) and taken.keys().isdisjoint(_requested(row))):
-            raise self._wait(progress, f"{waits}; or ask for another")
+        is_providers_choice = taken.keys() <= _assigned(row) and taken.keys().isdisjoint(_requested(row))
+        if not is_providers_choice:
+            raise self._postpone(progress, f"{waits}; or ask for another")
 
         waits += f"; to get another, {_how_to_change(row, taken)}"
         try:
             replaced = await self._assign(row, taken)
         except DragomanError as error:
-            raise self._wait(progress, f"{conflict}, {_NO_OTHER}: {error}") from error
+            raise self._postpone(progress, f"{conflict}, {_NO_OTHER}: {error}") from error
         if replaced.conflicts:
-            raise self._wait(progress, waits)
+            raise self._postpone(progress, waits)
 
         now = context.clock.monotonic()
-        progress.replaced_at = [*(time for time in progress.replaced_at if now - time < PAUSE_SECONDS), now]
+        recent = [time for time in progress.replaced_at if now - time < PAUSE_SECONDS]
+        progress.replaced_at = [*recent, now]
         exclude = f"exclude the addresses of other machines from {_source(row)}"
         if len(progress.replaced_at) > MAX_REPLACEMENTS:
             others = f"{MAX_REPLACEMENTS} or more others were taken too"

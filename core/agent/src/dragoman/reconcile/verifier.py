@@ -2,10 +2,9 @@
 
 A device that seems lost or changed is marked as *suspect*. Its claim's worker then checks it again and repairs it.
 
-A *row* is the ledger's entry for one device of a claim, and an *attachment* its entry for a device in a pod sandbox.
 A *round* is one verification by one plugin. A device's *drift* is how its settings differ from its parameters. The same
-loop also updates the *standby* links, which share their addresses with a link in another pod (see ``standby``),
-and the rules against the tags of closed VLANs (``tag_filters``).
+loop also unmutes the links of migrated guests (``migration_targets``), and updates the rules against the tags of closed
+VLANs (``tag_filters``).
 
 For a *lost* device, such as a VF whose driver was reloaded, the worker closes the guard, has the manager recover the
 device, and attaches it again. A running container keeps its old device nodes, so it must restart to use new ones. For
@@ -25,8 +24,8 @@ from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AttachmentState
 from dragoman.reconcile import link_steps
 from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.migration_targets import MigrationTargets
 from dragoman.reconcile.row_cache import RowCache
-from dragoman.reconcile.standby import StandbyLinks
 from dragoman.reconcile.tag_filters import TagFilters
 from dragoman.reconcile.worker import Workers
 from dragoman_hookspecs import DeviceError, DragomanError, LinkPlugin, Record
@@ -55,7 +54,7 @@ class Verifier:
     def __init__(self, context: EngineContext, workers: Workers) -> None:
         self._context = context
         self._workers = workers
-        self._standby = StandbyLinks(context)
+        self._migration_targets = MigrationTargets(context)
         self.tag_filters = TagFilters(context)
         self._subjects: dict[str, RowCache[_Subject]] = {}
         """The devices to verify, by the type of their manager."""
@@ -86,7 +85,7 @@ class Verifier:
                 for type_, plugin in self._context.hooks.link_plugins.loaded().items():
                     if type_ not in self._link_rounds or self._link_rounds[type_].done():
                         self._link_rounds[type_] = group.create_task(self._link_round(plugin))
-                for part in (self._standby, self.tag_filters):
+                for part in (self._migration_targets, self.tag_filters):
                     if part not in updates or updates[part].done():
                         updates[part] = group.create_task(part.update())
 

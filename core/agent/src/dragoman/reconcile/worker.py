@@ -4,13 +4,11 @@ In one *pass*, the worker observes the claim, has ``decide`` choose a step, and 
 Then it reports the result. A pass with failed steps is repeated with backoff. The passes of one claim run one at a
 time, and those of different claims run concurrently.
 
-A device's *guard* is a CDI spec that its containers need. They can start only while it is open, which means written.
 *Drift* is a difference between a device's actual settings and its parameters.
 
-A *row* is the ledger's entry for one device of the claim, and an *attachment* its entry for a device in a pod sandbox.
-A row's ``target`` is what gets attached, such as a link. The claim's *files* are its CDI specs and its metadata.
-The ``Observer`` remembers what steps have found: ``record_*`` stores a result, and ``invalidate_*`` makes a later step
-look or write again.
+A row's ``target`` is what gets attached, such as a link. The claim's *files* are its CDI specs and its metadata. The
+``Observer`` remembers what steps have found: ``record_*`` stores a result, and ``invalidate_*`` makes a later step look
+or write again.
 """
 
 import asyncio
@@ -264,7 +262,7 @@ class Worker:
         # All links of the claim count, or a refused pod would keep one of them from the pod that may have them.
         if not context.ledger.attachment(row.key) and (running := context.sandboxes.running.get(observer.sandbox.id)):
             await access.admit(context, context.ledger.of_claim(self._uid), running)
-            row = context.ledger.allocation(row.key) or row
+            row = context.ledger.latest(row)
 
         # Record this before the step, so that a link event during the step can still invalidate the record.
         observer.record_link(row.key, Presence.PRESENT)

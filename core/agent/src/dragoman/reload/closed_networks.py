@@ -22,24 +22,26 @@ class ClosedNetworks:
         self._live = live
         self._client = client
         self._inventory = inventory
-        self._closed: tuple[FragmentExtension | None, ClosedVlans] | None = None
-        """The last answer, with the fragments that it is for. Every attach asks."""
+        self._closed: ClosedVlans | None = None
+        """A cache, because every attach asks."""
+        self._cached_for: FragmentExtension | None = None
         inventory.on_change(self._forget)
 
     async def access(self, network: str) -> NamespaceAccess | None:
         """Return the namespaces that a Network admits now, or None for all. Waits until the fragments are listed."""
         await self._client.is_listed.wait()
-        records = [each for each in self._client.access.values() if each.network == network]
+        records = [record for record in self._client.access.values() if record.network == network]
         # After a rollback, the record of an outdated fragment may be stale. The others differ only for a moment.
-        in_force = [each for each in records if not each.is_kept] or records
-        return next((each.access for each in in_force if each.access), None)
+        in_force = [record for record in records if not record.is_kept] or records
+        return next((record.access for record in in_force if record.access), None)
 
     def closed_vlans(self) -> ClosedVlans:
         """Return the VLANs of the closed Networks that select this node."""
         extension = self._live.extension
-        if self._closed is None or self._closed[0] is not extension:
-            self._closed = extension, closed_vlans.by_link(self._wires(extension) if extension else ())
-        return self._closed[1]
+        if self._closed is None or self._cached_for is not extension:
+            self._closed = closed_vlans.by_link(self._wires(extension) if extension else ())
+            self._cached_for = extension
+        return self._closed
 
     def _forget(self) -> None:
         self._closed = None

@@ -4,8 +4,8 @@ Fragments come from the cluster (``client``) or from *drop-in* files beside the 
 they are parsed (``fragment``) and become a new ``FragmentExtension``. A fragment that is invalid, or
 that a manager refuses, is left out and reported as a problem.
 
-An *entry* is a named item of a list in a manager's settings, such as one that offers 16 macvlan links. A fragment can
-be *generated* from another object, such as a Multus definition. Messages then name that object, the *origin*.
+A fragment can be *generated* from another object, such as a Multus definition. Messages then name that object, the
+*origin*.
 
 The extension that the managers have accepted is *in force*. It is saved on disk, so that a restart has it at once.
 Its ``compose`` adds the entries to the node's settings. The result has what was ``added``, and the fragments that are

@@ -11,7 +11,7 @@ because dynaconf's nested keys ignore case and split at dots, and their history 
 So an object is stored as an empty placeholder, and each of its keys by itself. A list is stored as ``_Item`` objects,
 which remember their layer and which dynaconf does not interpret.
 
-``lower`` always refers to the earlier layers. An *entry* is an item of a list in a device manager's settings.
+``lower`` always refers to the earlier layers.
 """
 
 import re

@@ -3,7 +3,7 @@
 Settings come in *layers*, and a later one wins: the main file, the drop-ins in ``conf.d``, the node's NodeConfig, and
 the environment. A ``Source`` reads and merges them. The result, ``Loaded``, also knows which layer set each value.
 
-A *drop-in* is a further settings file in that folder. An *entry* is an item of a list in a device manager's settings.
+A *drop-in* is a further settings file in that folder.
 """
 
 import dataclasses

@@ -3,7 +3,7 @@
 Each such *loss* is valid and may be intended, so it is a warning of ``config check`` and a note in ``status``.
 
 A layer is one source of settings, such as a file. A later layer's list replaces the earlier one, unless it contains the
-*marker* ``dynaconf_merge``. An *entry* is an item of a manager's settings that selects or creates devices.
+*marker* ``dynaconf_merge``.
 """
 
 import json

@@ -3,8 +3,8 @@
 The input may be only part of a cluster, so a name that it merely lacks is no mistake. A warning needs a sign that the
 target is in the input after all: under nearly that name, in another namespace, or as another kind.
 
-A *kind* here is any sort of name: a Kubernetes kind, or a name from the settings such as a "device pool". An *entry* is
-a named item of a list in a manager's settings. A *place* is the file or object at which a warning is reported.
+A *kind* here is any sort of name: a Kubernetes kind, or a name from the settings such as a "device pool". A *place* is
+the file or object at which a warning is reported.
 """
 
 import re

@@ -1,9 +1,9 @@
 """Predicts what becomes of a published device under a node's new settings, for ``dragoman config diff``.
 
-Only the device's attributes in its ResourceSlice are known. An *entry* is one item in a manager's settings, such as a
-macvlan parent. The device's attribute ``ENTRY`` names the entry that offers it. A *pool* is a device pool of the
-settings, whose *filter* picks devices. A *form* is the device as it may look afterwards: its JSON with one possible set
-of attributes, such as its new ``pool``. A ``Merged`` is a node's settings, with what its ConfigFragments add.
+Only the device's attributes in its ResourceSlice are known. The device's attribute ``ENTRY`` names the entry that
+offers it. A *pool* is a device pool of the settings, whose *filter* picks devices. A *form* is the device as it may
+look afterwards: its JSON with one possible set of attributes, such as its new ``pool``. A ``Merged`` is a node's
+settings, with what its ConfigFragments add.
 
 Managers do not run here, so the prediction follows these rules:
 

@@ -1,6 +1,6 @@
 """The result of ``dragoman config diff``: its records, which are also the JSON output, and its text for people.
 
-A *layer* is one source of settings, such as a file or the NodeConfig. An *entry* is an item in a manager's settings.
+A *layer* is one source of settings, such as a file or the NodeConfig.
 """
 
 import json

@@ -2,7 +2,6 @@
 
 ``reconcile.describe`` collects the plugins' contributions and writes the results.
 
-A *row* is the ledger's entry for one device of a claim, and an *attachment* its entry for a device in a pod sandbox.
 *Edits* are what the runtime adds to a container, such as mounts. A device with ``device_nodes_only``, as under vfio,
 has no link and is never attached.
 """

@@ -2,8 +2,7 @@
 
 Plugins get copies, so nothing that they change in place reaches the ledger or another claim.
 
-A *row* is the ledger's entry for one device of a claim, or for its attachment to a pod. ``own`` is the class of the
-parameters that a plugin adds to the common ones.
+``own`` is the class of the parameters that a plugin adds to the common ones.
 """
 
 import hashlib

@@ -3,7 +3,7 @@
 Nothing here touches the node; everything that can be refused without looking at hardware is refused here.
 
 A *result* is one entry of the claim's allocation: a device for one of its requests. ``pool`` is the node's DRA pool.
-*Effective* parameters are those of the class and the claim, merged. A *row* is the ledger's entry for one device.
+*Effective* parameters are those of the class and the claim, merged.
 """
 
 from collections.abc import Callable, Sequence

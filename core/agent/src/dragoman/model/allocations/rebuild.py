@@ -2,7 +2,6 @@
 
 This is the part without I/O. ``reconcile.rebuild`` reads the claims and looks for the links in their pods.
 
-A *row* is the ledger's entry for one device of a claim, and an *attachment* its entry for a device in a pod sandbox.
 A *result* is one device in the claim's allocation, and an *entry* is that device's item in ``status.devices``.
 """
 

@@ -51,7 +51,8 @@ def by_link(wires: Iterable[tuple[ClosedWire, Iterable[Device]]]) -> ClosedVlans
     """Return the closed VLANs of a node, from the wire of each closed Network and the devices that it has there."""
     closed: defaultdict[str, set[int]] = defaultdict(set)
     for wire, devices in wires:
-        for parent in {wire.parent}.union(*map(_parents, devices)) - {""}:
+        parents = {wire.parent}.union(*map(_parents, devices))
+        for parent in parents - {""}:
             trunk, vlan = split_vlan_link(parent)
             if wire.vlans:
                 closed[parent].update(wire.vlans)

@@ -49,6 +49,11 @@ class Contender:
     """The Network's VLAN, if it shares the entry with those of other VLANs. Otherwise 0."""
     rivals: Sequence[str]
 
+    @property
+    def manager(self) -> str:
+        """The type of the entry's manager."""
+        return self.key[0]
+
 
 class _Loss(NamedTuple):
     reason: str
@@ -86,9 +91,9 @@ class Contest:
                 self._decide_links(contender, listed[contender.key], reserved)
                 self._decide_vlan(contender, reserved)
         # An entry without a contender is not in force: its fragment was deleted, or its manager was disabled.
-        for key, devices in listed.items():
-            if key not in self._admitted:
-                self._admitted[key], _ = reserved.admit(key[0], devices)
+        for (manager, entry), devices in listed.items():
+            if (manager, entry) not in self._admitted:
+                self._admitted[manager, entry], _ = reserved.admit(manager, devices)
         self._decide_addresses()
 
     def refusal(self, contender: Contender, device: Device) -> str:
@@ -112,7 +117,7 @@ class Contest:
         key = contender.key
         self._contenders[key].append(contender)
         if key not in self._admitted:
-            self._admitted[key], conflicts = reserved.admit(key[0], devices)
+            self._admitted[key], conflicts = reserved.admit(contender.manager, devices)
             self.conflicts += ((key, conflict) for conflict in conflicts)
 
     def _decide_vlan(self, contender: Contender, reserved: Reserved) -> None:
@@ -122,7 +127,7 @@ class Contest:
         shared = list(filter(has_shared_vlans, self._admitted[contender.key]))
         conflicts = []
         for device in shared:
-            if conflict := reserved.reserve_vlan(contender.key[0], device, contender.vlan, contender.title):
+            if conflict := reserved.reserve_vlan(contender.manager, device, contender.vlan, contender.title):
                 advice = "change the VLAN or the type of one of the two, and recreate the pod"
                 self._losses[contender, device.name] = _Loss(f"{conflict}; {advice}")
                 conflicts.append(conflict)
@@ -132,7 +137,8 @@ class Contest:
     def _decide_addresses(self) -> None:
         """Take each wire from the Networks that have an earlier rival on it."""
         contenders = [contender for of_entry in self._contenders.values() for contender in of_entry]
-        involved = {name for each in contenders if each.rivals for name in (each.network, *each.rivals)}
+        involved = {contender.network for contender in contenders if contender.rivals}
+        involved.update(rival for contender in contenders for rival in contender.rivals)
         wires = {contender: self._wires(contender) for contender in contenders if contender.network in involved}
         winners = _winning_rivals(wires)
 
@@ -150,14 +156,13 @@ class Contest:
         by_wire = defaultdict(list)
         for device in self._admitted[contender.key]:
             if not self.refusal(contender, device):
-                parent = device_link(contender.key[0], device, {}, "").parent
+                parent = device_link(contender.manager, device, {}, "").parent
                 by_wire[_Wire(parent, contender.vlan)].append(device)
         return by_wire
 
     def _refuse(self, contender: Contender, evidence: str, general_evidence: str, *, is_total: bool) -> None:
-        manager, _ = contender.key
         self.refusals.append(
-            Refusal(manager, contender.network, contender.fragment, evidence, general_evidence, is_total)
+            Refusal(contender.manager, contender.network, contender.fragment, evidence, general_evidence, is_total)
         )
 
 
@@ -184,4 +189,6 @@ def _winning_rivals(wires: Mapping[Contender, Collection[_Wire]]) -> dict[tuple[
 
 def _has_vlan(vlans: set[int], vlan: int) -> bool:
     """Return whether a rival that has these VLANs of a parent is on this one. 0 matches any, as in ``_Wire``."""
-    return bool(vlans & {0, vlan} if vlan else vlans)
+    if vlan == 0:
+        return bool(vlans)
+    return vlan in vlans or 0 in vlans

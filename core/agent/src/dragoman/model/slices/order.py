@@ -4,7 +4,7 @@ For each request, the scheduler walks a node's slices and their devices in order
 device until one matches. In name order, a request for the last card passes the VFs of all other cards. Interleaved, a
 slice begins with one device of each resource, entry or pool, so every request finds its device among the first few.
 
-An *entry* is an item of a manager's settings, and a *resource* is a value of the attribute ``resourceName``.
+A *resource* is a value of the attribute ``resourceName``.
 """
 
 from collections.abc import Sequence

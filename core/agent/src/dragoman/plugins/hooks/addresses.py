@@ -3,7 +3,7 @@
 A *lease* is the record of one device's addresses. To avoid duplicates, a provider is *recovered* before its first
 assignment: it is shown all its leases, so it has seen every address in use.
 
-A *record* is a prepared device as hooks see it, and comes from the device's *row* in the ledger. A lost ledger is
+A *record* is a prepared device as hooks see it, and comes from the device's row in the ledger. A lost ledger is
 *rebuilt* from the API server. Until that has finished, some leases may be unknown, so no address is assigned.
 """
 

@@ -5,7 +5,6 @@ waits for the runtime's sandboxes, reads the claims of the node's pods, and repl
 contradict. It then reads the addresses in the pods, and *recovers* the address providers: it shows them every address
 in use. Prepare calls that depend on the result wait for it.
 
-A *row* is the ledger's entry for one device of a claim, and an *attachment* its entry for a device in a pod sandbox.
 A claim's *consumers* are the pods for which it is reserved. The ``Engine`` is the agent's reconcile loop, with one
 worker for each claim; its ``context`` has the ledger, the plugins' hooks and the running sandboxes.
 

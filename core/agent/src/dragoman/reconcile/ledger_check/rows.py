@@ -1,6 +1,6 @@
 """Finds the ledger rows that the node's claims and pods contradict, and has them rebuilt from the claims' status.
 
-A *row* is the ledger's entry for one device of a claim. A claim's *consumers* are the pods that it is reserved for.
+A claim's *consumers* are the pods that it is reserved for.
 
 The ledger is normally newer than a claim's status, and a status outlives its claim's rows. So a status that differs
 does not prove the ledger wrong. The rows count as *outdated* only if, in addition, the claim has a running pod, or is

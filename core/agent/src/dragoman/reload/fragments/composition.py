@@ -1,8 +1,7 @@
 """Appends the entries of ConfigFragments to a node's settings.
 
-An *entry* is a named item of a list in a device manager's *section*, its part of the settings. A fragment that does not
-fit, for example because an entry's name is taken, is left out without affecting the others. Fragments come in the order
-of their precedence, the oldest first.
+A manager's *section* is its part of the settings. A fragment that does not fit, for example because an entry's name is
+taken, is left out without affecting the others. Fragments come in the order of their precedence, the oldest first.
 """
 
 import contextlib

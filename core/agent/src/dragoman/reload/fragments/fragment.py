@@ -1,8 +1,7 @@
 """Parses one ConfigFragment, and finds the errors that it would have on any node.
 
-A fragment's *source* is the part of its object or file that matters. An *entry* is one named item that it adds to a
-list in a device manager's settings. A fragment is an object in the cluster, or a *drop-in* file in a node's ``conf.d``.
-Where two fragments conflict, the older one has *precedence*.
+A fragment's *source* is the part of its object or file that matters. A fragment is an object in the cluster, or a
+*drop-in* file in a node's ``conf.d``. Where two fragments conflict, the older one has *precedence*.
 """
 
 import dataclasses

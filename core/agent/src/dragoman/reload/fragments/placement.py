@@ -3,9 +3,7 @@
 They go into their fragment's pools, never into the node's own. The node's own devices have precedence, and then those
 of older fragments. ``model.conflicts`` decides who loses.
 
-An *entry* is a named item of a list in a manager's settings. Each device has the name of its entry as an attribute,
-which is how the devices of fragments are told from the node's own. The *composition* is the result of adding the
-fragments' entries to the settings. A *cause* is a problem by which a manager says why it does not offer a device.
+The attribute ``entry`` tells the devices of fragments from the node's own.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -169,8 +167,9 @@ class Placement:
             kept[manager] += devices
 
         causes: dict[str, list[Problem]] = {manager: [] for manager in lists}
-        for key, evidence in self._contest.conflicts:
-            causes[key[0]].append(self._conflict(key, evidence))
+        for (manager, entry), evidence in self._contest.conflicts:
+            headline = self._headline(manager, entry)
+            causes[manager].append(not_offered(ENTRY_CONFLICT, headline, evidence, entries=[entry]))
         for manager, listing in lists.items():
             causes[manager] += self._missing_attribute(manager, listing, topology or Topology())
         self._refusals = Refusals(self._contest.refusals)
@@ -202,11 +201,6 @@ class Placement:
             if origin := added.origin:
                 origins |= {device.name: origin for device in by_entry.get(key, ())}
         return origins
-
-    def _conflict(self, key: EntryKey, evidence: str) -> Problem:
-        """Return the cause for an entry's devices that are left out. ``evidence`` says with what they conflict."""
-        manager, entry = key
-        return not_offered(ENTRY_CONFLICT, self._headline(manager, entry), evidence, entries=[entry])
 
     def _missing_attribute(self, manager: str, listed: Inventory, topology: Topology) -> Iterator[Problem]:
         """Yield a cause for each Network of a manager that lists devices, none of which names its entry.

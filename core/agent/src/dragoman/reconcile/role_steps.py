@@ -1,4 +1,7 @@
-"""What the steps of a prepare and an attach do for a link that has a role. ``address_roles`` changes the role later."""
+"""What a prepare and an attach do for a link with an ``AddressRole``, and the events about its role.
+
+``address_roles`` changes the role while the pod runs.
+"""
 
 from dataclasses import replace
 
@@ -10,7 +13,7 @@ from dragoman.reconcile.context import EngineContext
 from dragoman_hookspecs import AddressRole, Link
 
 
-async def obstacle(context: EngineContext, row: AllocationRow) -> str:
+async def muting_obstacle(context: EngineContext, row: AllocationRow) -> str:
     """Return why a device cannot be muted, or "". Whether it is a link shows only once it has been set up."""
     if row.prepared and not isinstance(row.target, Link):
         return "its device is no link of the pod's kernel, as under vfio, and so cannot be muted"
@@ -30,7 +33,8 @@ async def before_attach(context: EngineContext, row: AllocationRow) -> Allocatio
     if row.addresses is None or row.role is not AddressRole.ACTIVE or row.key in context.just_assigned:
         return row
     # A link that has never had its addresses must probe as any other, so that it can still get different ones.
-    if row.conflicts or (row.addresses.is_mac_unproven and row.safeguards and row.safeguards.probe):
+    awaits_first_probe = row.addresses.is_mac_unproven and row.safeguards and row.safeguards.probe
+    if row.conflicts or awaits_first_probe:
         return row
     row = with_role(row, AddressRole.UNCONFIRMED, shared=True)
     context.ledger.put_allocations([row])
@@ -45,7 +49,7 @@ async def after_move(context: EngineContext, row: AllocationRow, attachment: Att
 
 
 def after_attach(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:
-    """Have a link's role followed."""
+    """Wake ``AddressRoles`` for a link that has a role, and report a standby."""
     context.just_assigned.discard(row.key)
     if row.role:
         context.hooks.addresses.roles_changed.set()
@@ -54,14 +58,14 @@ def after_attach(context: EngineContext, row: AllocationRow, attachment: Attachm
 
 
 def report_standby(context: EngineContext, row: AllocationRow, attachment: AttachmentRow, *, was_active: bool) -> None:
-    """Tell a pod that its link is a standby."""
+    """Report that a pod's link is a standby."""
     cause = "moves to another pod" if was_active else "is in use by another pod"
     message = f"{_addresses(row)} {cause}, so this pod stands by; {row.interface} is muted until it takes over"
     _report(context, row, attachment, "StandingBy", message)
 
 
 def report_active(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:
-    """Tell a pod that its link has been unmuted. ``row`` has the former role."""
+    """Report that a pod's link has been unmuted. ``row`` has the former role."""
     if row.role is AddressRole.UNCONFIRMED:
         _report(context, row, attachment, "AddressConfirmed", f"{row.interface} answers for {_addresses(row)} again")
     else:

@@ -1,10 +1,8 @@
-"""Mutes a link while another link serves its addresses, as in the target pod of a virtual machine's migration.
+"""Mutes the link in the target pod of a guest's migration, until the guest has arrived.
 
-Such a *standby* link may have the guest's MAC. After a single frame from it, the switches would send the guest's
-traffic to the wrong node. A *muted* link is one on which the pod's kernel cannot send.
-
-The address provider marks such addresses as ``shared``, and answers whether a link still stands by. A *row* is the
-ledger's entry for one device of a claim, and an *attachment* its entry for a device in a pod.
+That link may have the guest's MAC. After a single frame from the pod's kernel, the switches would send the guest's
+traffic to the wrong node. The address provider marks its addresses as ``shared``, and its hook ``is_standby`` answers
+whether the source pod still has them. The standby for a fixed address is another mechanism: see ``address_roles``.
 """
 
 from loguru import logger
@@ -16,8 +14,8 @@ from dragoman_hookspecs import DeviceError, Link
 
 
 async def mute(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:
-    """Mute a standby link before it enters its pod. If the kernel cannot, the pod starts with a warning."""
-    if not (_shares_addresses(row) and await context.hooks.addresses.is_standby(context.record(row))):
+    """Mute a migration's target link before it enters its pod. If the kernel cannot, the pod starts with a warning."""
+    if not (_is_migration_target(row) and await context.hooks.addresses.is_standby(context.record(row))):
         return
     try:
         await context.links.set_muted(attachment.netns, row.interface, muted=True)
@@ -30,8 +28,8 @@ async def mute(context: EngineContext, row: AllocationRow, attachment: Attachmen
         context.events.enqueue(Event.on_pod(attachment.sandbox, "LinkNotMuted", message))
 
 
-class StandbyLinks:
-    """Unmutes standby links once they have taken over their addresses.
+class MigrationTargets:
+    """Unmutes the target links once they have taken over their addresses.
 
     Which links are muted is not stored. So after a restart, the agent unmutes every active link once more.
     """
@@ -51,7 +49,7 @@ class StandbyLinks:
         }
         self._failing = set(filter(ledger.attached, self._failing))
 
-        for row in list(filter(_shares_addresses, ledger.allocations())):
+        for row in list(filter(_is_migration_target, ledger.allocations())):
             attachment = ledger.attached(row.key)
             if attachment is None or row.key in self._unmuted:
                 continue
@@ -70,6 +68,6 @@ class StandbyLinks:
             self._context.address_log.took_over(row)
 
 
-def _shares_addresses(row: AllocationRow) -> bool:
-    """Return whether this is a guest's link. One with a role is muted by ``address_roles`` instead."""
+def _is_migration_target(row: AllocationRow) -> bool:
+    """A link with a role has ``shared`` addresses too, but ``address_roles`` mutes it."""
     return row.addresses is not None and row.addresses.shared and row.role is None and isinstance(row.target, Link)
