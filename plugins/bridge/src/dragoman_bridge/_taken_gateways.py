@@ -9,6 +9,7 @@ import threading
 import time
 from collections.abc import Iterator, Sequence
 from ipaddress import ip_interface
+from typing import NamedTuple
 
 from dragoman_bridge import _gateways, _uplinks
 from dragoman_bridge._bridges import Connection
@@ -27,14 +28,19 @@ _PAUSE_SECONDS = 1.0
 """Between those probes, since switches limit the rate of ARP."""
 
 
+class _Result(NamedTuple):
+    answered_at: float
+    taken: dict[str, str]
+
+
 class GatewayProbe:
     """Finds the gateway addresses that other machines have. Thread-safe."""
 
     def __init__(self, logger: logging.Logger) -> None:
         self._logger = logger
         self._lock = threading.Lock()
-        self._last: dict[str, tuple[float, dict[str, str]]] = {}
-        """When a probe on each gateway link was last answered, and its result."""
+        self._last: dict[str, _Result] = {}
+        """The last probe on each gateway link that was answered."""
 
     def taken(self, wanted: Connection, others: Sequence[Connection]) -> dict[str, str]:
         """Return the MAC that has each gateway address which the node lacks. Raises ``DeviceError``."""
@@ -45,9 +51,9 @@ class GatewayProbe:
             if not (link and bridge and missing):
                 return {}
 
-            answered_at, last = self._last.get(name, (0.0, {}))
-            if last.keys() == set(missing) and time.monotonic() - answered_at < _FRESH_SECONDS:
-                return last
+            last = self._last.get(name)
+            if last and last.taken.keys() == set(missing) and time.monotonic() - last.answered_at < _FRESH_SECONDS:
+                return last.taken
             known = _known(name, missing, others)
             if not link.carrier or _uplinks.outage(bridge, host_links(netlink)):
                 return known
@@ -62,7 +68,7 @@ class GatewayProbe:
                     return known
                 if holders:
                     taken = known | {address: holders[_ip(address)] for address in missing if _ip(address) in holders}
-                    self._last[name] = time.monotonic(), taken
+                    self._last[name] = _Result(time.monotonic(), taken)
                     return taken
             return {}
 

@@ -20,8 +20,11 @@ def of_network(
     cluster: Cluster, network: Network, driver: str, slices: Sequence[JsonObject], nodes: Sequence[JsonObject]
 ) -> list[Absence]:
     """Return the known causes for a Network. There are none for another kind, or without the optional rights."""
+    if not network.is_network:
+        return []
     objects = ClusterReader(cluster)
-    if not (network.is_network and (needs := list(_needs(network, objects.list(CONFIG_FRAGMENTS) or ())))):
+    needs = list(_needs(network, objects.list(CONFIG_FRAGMENTS) or ()))
+    if not needs:
         return []
 
     reports = filter(None, (NodeCauses.of(body, driver) for body in objects.list(NODE_REPORTS) or ()))

@@ -76,7 +76,8 @@ def read_record[R: (FragmentRecord, PoolRecord)](body: JsonObject, record_type: 
 
 def with_record(body: JsonObject, record: FragmentRecord | PoolRecord) -> JsonObject:
     """Return a copy of an object with this record. An empty record takes no annotation."""
-    fields, defaults = (msgspec.to_builtins(each, enc_hook=_spans) for each in (record, type(record)()))
+    fields = msgspec.to_builtins(record, enc_hook=_encode_addresses)
+    defaults = msgspec.to_builtins(type(record)(), enc_hook=_encode_addresses)
     return _with_fields(body, {key: value for key, value in fields.items() if value != defaults[key]})
 
 
@@ -124,15 +125,15 @@ def _fields(text: str, retired: str | None) -> JsonObject:
 @functools.lru_cache(maxsize=256)  # A pool's status changes far more often than its record.
 def _decode(text: str, retired: str | None, record_type: type[msgspec.Struct]) -> msgspec.Struct:
     try:
-        return msgspec.convert(_fields(text, retired), record_type, dec_hook=_addresses)
+        return msgspec.convert(_fields(text, retired), record_type, dec_hook=_decode_addresses)
     except msgspec.ValidationError, DragomanError:  # A field's own class may validate it, as a label selector does.
         return record_type()
 
 
-def _spans(addresses: IpSet) -> list[str]:
+def _encode_addresses(addresses: IpSet) -> list[str]:
     """Encode addresses as in ``["192.0.2.7", "192.0.2.10-192.0.2.19"]``."""
     return [ipset.span_text(span) for span in addresses.intervals]
 
 
-def _addresses(_type: type, spans: object) -> IpSet:
+def _decode_addresses(_type: type, spans: object) -> IpSet:
     return IpSet(map(ipset.parse, msgspec.convert(spans, list[str])))

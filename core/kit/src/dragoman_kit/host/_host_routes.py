@@ -124,7 +124,7 @@ def _is_from(rule: Entry, addresses: Iterable[Entry]) -> bool:
     if "src" not in rule:
         return False
     network = ipaddress.ip_network((rule["src"], rule["src_len"]), strict=False)
-    return any(ipaddress.ip_address(entry.get("local") or entry["address"]) in network for entry in addresses)
+    return any(ipaddress.ip_address(_configure.own_ip(entry)) in network for entry in addresses)
 
 
 def restore(netlink: Netlink, index: int, snapshot: LinkSnapshot, failures: list[str]) -> None:

@@ -3,7 +3,7 @@
 from ipaddress import IPv4Interface, IPv6Interface, ip_interface
 
 from dragoman_kit.host import _lifetimes
-from dragoman_kit.netlink import Netlink, _prefilters
+from dragoman_kit.netlink import Netlink, _configure, _prefilters
 
 _SLAAC_PREFIX_LENGTH = 64
 _PERMANENT = 0x80
@@ -16,7 +16,7 @@ def configured_address(netlink: Netlink, index: int) -> str:
     A DHCP lease counts, because somebody has chosen to run a client on the link. Raises ``OSError``.
     """
     for entry in netlink.addresses(index, where=_prefilters.is_routable_address):
-        address = ip_interface((entry.get("local") or entry["address"], entry["prefixlen"]))
+        address = ip_interface((_configure.own_ip(entry), entry["prefixlen"]))
         if not _is_autoconfigured(address, expires=_lifetimes.expires(entry), flags=entry.get("flags", 0)):
             return str(address)
     return ""

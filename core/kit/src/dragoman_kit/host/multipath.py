@@ -283,4 +283,4 @@ def _replace(netlink: Netlink, old: Entry, new: Entry) -> None:
 
 def _addresses(netlink: Netlink, index: int) -> set[str]:
     """Return the addresses of a link, or of ``_ALL_LINKS``."""
-    return {entry.get("local") or entry["address"] for entry in netlink.addresses(index)}
+    return {_configure.own_ip(entry) for entry in netlink.addresses(index)}

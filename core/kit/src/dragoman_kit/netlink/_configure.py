@@ -53,8 +53,13 @@ def is_subnet_route(route: Entry, address: Entry) -> bool:
     """Return whether a route leads directly to the subnet of an address, or to its peer."""
     if route["dst_len"] != address["prefixlen"] or route.keys() & {"gateway", "via", "multipath"}:
         return False
-    ips = {address["address"], address.get("local") or address["address"]}
+    ips = {address["address"], own_ip(address)}
     return any(str(ipaddress.ip_network((ip, route["dst_len"]), strict=False)[0]) == route.get("dst") for ip in ips)
+
+
+def own_ip(address: Entry) -> str:
+    """Return the link's own IP of an address. ``address`` may be a peer's, and most IPv6 ones have no ``local``."""
+    return str(address.get("local") or address["address"])
 
 
 def address_entry(address: str) -> Entry:

@@ -11,9 +11,9 @@ address, its MAC, or the tag that Dragoman put into the alias of a created link.
 from collections.abc import Container, Sequence
 from dataclasses import dataclass
 
-from dragoman_hookspecs import ForeignLink, Link, Record
+from dragoman_hookspecs import DeviceError, ForeignLink, Link, Record
 from dragoman_kit.host import identity
-from dragoman_kit.netlink import LinkInfo
+from dragoman_kit.netlink import LinkInfo, Netlink
 
 _PLACEHOLDER_KINDS = ("dummy", "bridge")
 """An empty bridge stands in for a dummy link on a kernel that has none."""
@@ -48,6 +48,13 @@ def find_attached(links: Sequence[LinkInfo], interface: str, record: Record | No
         return FoundLink(link=named, placeholder=placeholder)
     others = [link for link in links if link is not placeholder]
     return FoundLink(link=_of_record(others, named, record), placeholder=placeholder)
+
+
+def require_link(inside: Netlink, interface: str) -> LinkInfo:
+    """Return the pod's link of this name. Raises ``DeviceError`` if there is none."""
+    if (link := inside.link(interface)) is None:
+        raise DeviceError(f"the pod has no link {interface}")
+    return link
 
 
 def guest_port(names: Container[str], interface: str) -> str | None:

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 
 from dragoman_hookspecs import AddressConflict, Netns
 from dragoman_kit import netns
-from dragoman_kit.netlink import LinkInfo, Netlink, nlattr, wire
+from dragoman_kit.netlink import LinkInfo, Netlink, _configure, nlattr, wire
 from dragoman_kit.pod import _neighbours, _probe_history
 from dragoman_kit.pod._holders import Holder, HolderSearch, Interface
 
@@ -160,7 +160,7 @@ def refuse_node_addresses(link: LinkInfo, addresses: Sequence[str], host_link: i
         sender = host.link_at(index)
         if sender is None or not sender.mac:
             return
-        of_node = {entry.get("local") or entry["address"] for entry in host.addresses(index)}
+        of_node = {_configure.own_ip(entry) for entry in host.addresses(index)}
     ips = (str(ipaddress.ip_interface(address).ip) for address in addresses)
     if taken := [ip for ip in ips if ip in of_node]:
         message = f"address {taken[0]} is already used by this node, on its link {sender.name}"

@@ -42,7 +42,7 @@ def probe_early(
             if not _can_become_sender(netlink, link, mac):
                 return None
             if not link.up:
-                stack.enter_context(_up(netlink, link, mac, host.proc))
+                stack.enter_context(_temporarily_up(netlink, link, mac, host.proc))
 
         sender = host_link or link.index
         timeout = _conflicts.carrier_timeout(link, required=parameters.detect_conflicts)
@@ -91,8 +91,8 @@ def _can_become_sender(netlink: Netlink, link: LinkInfo, mac: str | None) -> boo
 
 
 @contextlib.contextmanager
-def _up(netlink: Netlink, link: LinkInfo, mac: str | None, proc: Path) -> Iterator[None]:
-    """Have a link that is down up, and with this MAC, during the block."""
+def _temporarily_up(netlink: Netlink, link: LinkInfo, mac: str | None, proc: Path) -> Iterator[None]:
+    """Bring a link up with this MAC for the block, and take it down again."""
     switch = proc / "sys/net/ipv6/conf" / link.name / "disable_ipv6"
     pauses_ipv6 = switch.exists() and switch.read_text().strip() == "0"
     marked = replace(link, group=_PROBING_WITH_IPV6_PAUSED if pauses_ipv6 else _PROBING)

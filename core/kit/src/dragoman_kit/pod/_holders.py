@@ -28,7 +28,7 @@ from dragoman_kit.pod._probe_history import ARP_LIMIT, ProbeHistory, Sample
 _SAMPLE_SIZE = 6
 """How many other addresses tell a proxy from a machine with several addresses."""
 _MAX_MACS = 4
-"""How many of the MACs that answer for one address are judged."""
+"""How many of the MACs that answer for one address are checked."""
 _LEAST_PACKETS = ROUNDS + 3
 """The ARP packets that an address needs besides the sample: the broadcasts, two unicasts and the announcement."""
 
@@ -98,7 +98,8 @@ class HolderSearch:
 
     def may_start(self) -> bool:
         """Return whether the limit on ARP leaves enough packets for this probe and its announcements."""
-        return self.history.arp_left() >= min(self._ipv4_count() * _LEAST_PACKETS + self._sample_packets(), ARP_LIMIT)
+        needed = self._ipv4_count() * _LEAST_PACKETS + self._sample_packets()
+        return self.history.arp_left() >= min(needed, ARP_LIMIT)
 
     def _check_rate(self) -> None:
         if not self.may_start():
@@ -107,7 +108,8 @@ class HolderSearch:
 
     def _ask(self) -> _Answers:
         # Each address needs an announcement too, so a link with many gets fewer rounds.
-        broadcasts = min(max(ARP_LIMIT // max(self._ipv4_count(), 1) - 1, 1), ROUNDS)
+        packets_per_address = ARP_LIMIT // max(self._ipv4_count(), 1)
+        broadcasts = min(max(packets_per_address - 1, 1), ROUNDS)
         answers = _Answers()
         round_ = 0
         while round_ < ROUNDS or answers.awaited(round_):
@@ -150,20 +152,20 @@ class HolderSearch:
         """Return those of the MACs that answer for every address. A subnet is sampled once, and only if needed."""
         samples = self.history.samples
 
-        def known() -> set[str]:
+        def known_proxies() -> set[str]:
             of_family = [sample for subnet, sample in samples.items() if subnet.version == address.version]
             return {mac for mac in macs if any(_is_proxy(mac, sample) for sample in of_family)}
 
-        if address.network not in samples and known() != macs:
+        if address.network not in samples and known_proxies() != macs:
             sample = samples[address.network] = Sample(_other_addresses(address), set())
             for other in sample.addresses:
                 self._send(ip_address(other))
             for _ in range(ROUNDS):
                 answers = self.resolver.listen(self.round_seconds)
                 sample.answers.update(answer for answer in answers if answer.address in sample.addresses)
-                if known() == macs:
+                if known_proxies() == macs:
                     break
-        return known()
+        return known_proxies()
 
     def _send(self, ip: Ip, to: str | None = None) -> None:
         if ip.version == 4:

@@ -24,12 +24,13 @@ import ipaddress
 import socket
 from collections.abc import Iterator, Sequence
 
-from dragoman_hookspecs import DeviceError, Netns
+from dragoman_hookspecs import Netns
 from dragoman_kit import netns
 from dragoman_kit.host import tags
-from dragoman_kit.netlink import Netlink, _nft_rules, nfnetlink, step
+from dragoman_kit.netlink import Netlink, _configure, _nft_rules, nfnetlink, step
 from dragoman_kit.netlink._rtnl import Rtnl
 from dragoman_kit.netlink.nftables import BaseChain, Table
+from dragoman_kit.pod._attached import require_link
 from dragoman_kit.pod._packets import ARP, IPV6
 
 PROBE_MARK = 0x44524D50
@@ -70,9 +71,8 @@ def mute_link(target: Netns, interface: str, *, addresses: Sequence[str] = ()) -
     """
     with step(f"mute link {interface}"), _netfilter(target) as netlink:
         with Netlink() as inside:
-            if (link := inside.link(interface)) is None:
-                raise DeviceError(f"the pod has no link {interface}")
-            present = [entry.get("local") or entry["address"] for entry in inside.addresses(link.index)]
+            link = require_link(inside, interface)
+            present = [_configure.own_ip(entry) for entry in inside.addresses(link.index)]
         ips = {ipaddress.ip_interface(address).ip for address in (*addresses, *present)}
         ipv4 = sorted(ip.packed for ip in ips if ip.version == 4)
         nfnetlink.commit(netlink, *_muting_requests(netlink, interface, ipv4))

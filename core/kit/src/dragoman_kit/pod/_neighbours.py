@@ -15,6 +15,7 @@ from typing import NamedTuple
 from dragoman_hookspecs import AddressConflict, DeviceError, Netns
 from dragoman_kit import netns
 from dragoman_kit.netlink import LinkInfo, Netlink, gateway_of
+from dragoman_kit.pod._attached import require_link
 from dragoman_kit.pod._packets import ARP, BROADCAST, IPV6, PacketSocket, checksum, receive
 
 # RFC 5227 takes up to nine seconds. Hosts in a data centre answer within milliseconds, and a pod is waiting.
@@ -80,8 +81,7 @@ def address_holders(
     It waits for carrier, and then takes 0.6 s. Raises ``DeviceError`` or ``OSError``.
     """
     with netns.opened(target) as handle, Netlink.inside(handle) as netlink:
-        if (named := netlink.link(name)) is None:
-            raise DeviceError(f"the pod has no link {name}")
+        named = require_link(netlink, name)
         routers = {*gateways, *filter(None, map(gateway_of, netlink.routes(named.index)))}
     link = ethernet_link(target, named.index)
 

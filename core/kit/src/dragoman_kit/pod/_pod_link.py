@@ -1,11 +1,7 @@
-"""Apply the common parameters to a link that has just been moved into a pod.
+"""Apply the parameters that every manager accepts, such as ``mtu``, to a link that has just been moved into a pod.
 
 Addresses and routes have two sources besides DHCP. *Written* ones are in the claim's parameters. *Inherited* ones are
-those that the link had on the host; they come from its *snapshot*, the record of its state before the move.
-
-The *common* parameters are those that every manager's links accept, such as ``mtu`` and ``routes``. The *cluster link*
-is the pod's ``eth0``. With *source routing*, the link gets a routing table of its own, which is used for packets from
-the link's addresses. A route whose ``dst_len`` (prefix length) is 0 is a default route.
+those that the link had on the host, and come from its snapshot. ``_link_routing`` has the steps for routes.
 """
 
 import contextlib
@@ -15,7 +11,6 @@ import re
 import socket
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
-from ipaddress import ip_network
 from pathlib import Path
 
 from dragoman_hookspecs import (
@@ -38,11 +33,10 @@ from dragoman_kit.netlink._linkinfo import OFFLOAD_SIZES
 from dragoman_kit.pod import _conflicts, _inherited, _muting, _neighbours, _probe_history, _shaping, _source_selection
 from dragoman_kit.pod._dhcp.lease_file import LeasedLink
 from dragoman_kit.pod._dhcp.leases import Leases
-from dragoman_kit.pod._routing import changes, cluster, confinement, link_tables, numbers, owners, remote, subnets
-from dragoman_kit.pod._routing.routes import add_route, multicast_copies
-from dragoman_kit.pod._routing.written import add_rule, join_vrf
+from dragoman_kit.pod._link_routing import LinkRouting, of_ipv6
+from dragoman_kit.pod._routing import numbers, owners, subnets
+from dragoman_kit.pod._routing.written import join_vrf
 
-_NUD_PERMANENT = 0x80
 _IFF_PROMISC, _IFF_ALLMULTI = 0x100, 0x200
 _MAX_HOST_NAME = 63
 
@@ -91,7 +85,7 @@ class PodLink:
 
         # The kernel announces the addresses that a link has when it comes up. Addresses that must first be probed for
         # conflicts are therefore added after the link is up and the probe has passed.
-        probing = self._probes()
+        probing = self._needs_probe()
         if not probing:
             self._add_addresses(addresses)
         self._separate_arp()
@@ -110,25 +104,27 @@ class PodLink:
 
         If DHCP has no lease yet, this raises ``AttachPending``, and the next attempt to attach calls it again.
         """
-        routes = self._routes(table)
-        self._prepare_cluster_link(routes)
+        routing = self._routing()
+        routes = routing.routes(table)
+        routing.prepare_cluster_link(routes)
         if self.parameters.dhcp:
             self._acquire_lease(leases, table, routes)
-        self._add_routing(routes)
-        self._route_by_source()
+        routing.add(routes)
+        routing.route_by_source()
+
         addresses = [_configure.address_entry(address) for address in self.parameters.addresses]
-        self._announce([*addresses, *self._inherited_addresses()], was_probed=self._probes())
+        self._announce([*addresses, *self._inherited_addresses()], was_probed=self._needs_probe())
         return self.link
 
     def has_ipv6(self) -> bool:
         """Return whether the kernel has IPv6 state for the link, even if that is disabled."""
         with netns.entered(self.handle):
-            return (self.proc / "sys/net/ipv6/conf" / self.link.name).exists()
+            return self._ipv6_folder().exists()
 
     def ipv6_addresses(self) -> list[Entry]:
         """Return the link's written and inherited IPv6 addresses."""
         written = map(_configure.address_entry, self.parameters.addresses)
-        return _of_ipv6([*written, *self._inherited_addresses()])
+        return of_ipv6([*written, *self._inherited_addresses()])
 
     def ipv6_sysctls(self) -> dict[str, str]:
         """Return the link's own IPv6 sysctls, by their last part. Call it in the pod's namespace."""
@@ -138,7 +134,7 @@ class PodLink:
             # Runtimes turn IPv6 off in pods that have no IPv6 address of the cluster. ndisc_notify makes the kernel
             # announce the link's addresses when the link comes up.
             sysctls = {"disable_ipv6": "0", "ndisc_notify": "1", "keep_addr_on_down": "1"}
-        folder = self.proc / "sys/net/ipv6/conf" / self.link.name
+        folder = self._ipv6_folder()
         # The link may have no IPv6, and plain IPv4 also works with a read-only /proc/sys.
         if self.safeguards.no_advertised_default and os.access(folder / "accept_ra_defrtr", os.W_OK):
             sysctls["accept_ra_defrtr"] = "0"
@@ -171,15 +167,23 @@ class PodLink:
             sysctl.write_named(self.proc, self.link.name, self.ipv6_pod_sysctls())
         self._add_addresses(self.ipv6_addresses())
         self._prefer_assigned()
-        if not self.link.up:  # The pod has taken the link down, which ends its routes and neighbours too.
-            return
+        if self.link.up:  # A pod that takes the link down ends its routes and neighbours too.
+            self._routing().restore_ipv6(ips)
 
-        with step(f"restore the IPv6 routing of link {self.link.name}"):
-            vrf = self.netlink.link_at(self.link.master) if self.link.master else None
-            self._add_routes(_of_ipv6(self._routes((vrf and vrf.vrf_table) or numbers.MAIN_TABLE)))
-            self._add_neighbours(_of_ipv6(self._permanent_neighbours()))
-            hosts = [ip.partition("/")[0] for ip in ips]
-            changes.follow_ipv6(self.netlink, self.link.index, self._written_routes(), self._routers(), hosts)
+    def _routing(self) -> LinkRouting:
+        return LinkRouting(
+            netlink=self.netlink,
+            link=self.link,
+            snapshot=self.snapshot,
+            parameters=self.parameters,
+            handle=self.handle,
+            proc=self.proc,
+            gateways=self.gateways,
+            routes_ipv6_multicast=self.safeguards.routes_ipv6_multicast,
+        )
+
+    def _ipv6_folder(self) -> Path:
+        return self.proc / "sys/net/ipv6/conf" / self.link.name
 
     def _set_link(self, *, with_mac: bool) -> None:
         """Set the link's own attributes: MTU, MAC, queue length, flags and offload sizes."""
@@ -264,7 +268,7 @@ class PodLink:
             with netns.entered(self.handle):
                 sysctl.write(self.proc, "ipv6", self.link.name, {"mtu": mtu})
 
-    def _probes(self) -> bool:
+    def _needs_probe(self) -> bool:
         if self.safeguards.muted:
             return False
         by_default = self.safeguards.probe and _conflicts.can_probe(self.link)
@@ -298,7 +302,7 @@ class PodLink:
         """Return whether the link probes before it takes its MAC, so that a holder of that MAC can answer it."""
         attempt = self.safeguards.attempt
         can_hide = self.link.kind in ("macvlan", "veth") and self.parameters.mac is not None
-        return bool(attempt and attempt.hides_mac) and can_hide and self._probes() and not self._has_probed_early()
+        return bool(attempt and attempt.hides_mac) and can_hide and self._needs_probe() and not self._has_probed_early()
 
     @contextlib.contextmanager
     def _taking_mac_afterwards(self) -> Iterator[None]:
@@ -306,7 +310,7 @@ class PodLink:
 
         The link stays up, since a bridge's port would drop the announcements just after a change of carrier.
         """
-        switch = self.proc / "sys/net/ipv6/conf" / self.link.name / "disable_ipv6"
+        switch = self._ipv6_folder() / "disable_ipv6"
         with netns.entered(self.handle):
             pauses_ipv6 = os.access(switch, os.W_OK) and switch.read_text().strip() == "0"
             if pauses_ipv6:
@@ -322,11 +326,9 @@ class PodLink:
                 sysctl.write(self.proc, "ipv6", self.link.name, {"disable_ipv6": "0"})
             self._restore_ipv6_mtu()
 
-    def _inherited(self, what: _lifetimes.Inheritable) -> Sequence[Entry]:
-        return _lifetimes.inherited(self.snapshot, self.parameters, what)
-
     def _inherited_addresses(self) -> list[Entry]:
-        return [_inherited.address(entry, self.snapshot, self.parameters) for entry in self._inherited("addresses")]
+        on_host = _lifetimes.inherited(self.snapshot, self.parameters, "addresses")
+        return [_inherited.address(entry, self.snapshot, self.parameters) for entry in on_host]
 
     def _add_addresses(self, entries: Sequence[Entry]) -> None:
         for entry in entries:
@@ -338,61 +340,6 @@ class PodLink:
             with step(f"prefer the assigned IPv6 addresses of link {self.link.name}"):
                 addresses = self.parameters.addresses
                 _source_selection.prefer_assigned(self.netlink, self.handle, self.proc, self.link, addresses)
-
-    def _routers(self) -> list[str]:
-        """Return the provider's gateways, except for those that the pod is itself."""
-        own = {address.partition("/")[0] for address in self.parameters.addresses}
-        return [gateway for gateway in self.gateways if gateway not in own]
-
-    def _written_routes(self) -> list[Entry]:
-        routes = [_configure.route_entry(route) for route in self.parameters.routes]
-        own_table = {"table": numbers.table_of(self.link.index)}
-        return [entry | own_table if self._serves_only_own_addresses(entry) else entry for entry in routes]
-
-    def _serves_only_own_addresses(self, route: Entry) -> bool:
-        """Return whether a written route belongs in the link's own table instead of the main one."""
-        if route["table"] != numbers.MAIN_TABLE or not self.parameters.source_routing:
-            return False
-        # A default route without a metric would compete with that of the cluster link. It goes into the main table
-        # only with keepClusterRoutes, which keeps the cluster reachable.
-        if not route["dst_len"] and not route.get("priority"):
-            return not self.parameters.keep_cluster_routes
-        # With confineRoutes, the other default routes belong in the link's table too. Routes of length 1 count as such,
-        # because two of them cover all addresses.
-        return self.parameters.confine_routes and route["dst_len"] <= 1
-
-    def _routes(self, table: int) -> list[Entry]:
-        """Return the written and the inherited routes, in the order in which they can be added."""
-        routes = self._written_routes()
-        if inherited := self._inherited("routes"):
-            local = {entry.get("local") or entry["address"] for entry in self.netlink.addresses(self.link.index)}
-            routes = remote.without_covered(routes, inherited)
-            routes += [_inherited.route(entry, self.snapshot["ifindex"], local) for entry in inherited]
-        if self.parameters.vrf:
-            routes = [entry | {"table": table} for entry in routes]
-        if self.safeguards.routes_ipv6_multicast:
-            routes += list(multicast_copies(routes))
-        return _configure.in_order(routes)
-
-    def _prepare_cluster_link(self, routes: Sequence[Entry]) -> None:
-        """Prepare ``eth0`` for this link's routes, before the default route changes: the pod may be running already."""
-        parameters = self.parameters
-        has_default = parameters.dhcp_default_route or any(not route["dst_len"] for route in routes)
-        if has_default or parameters.keep_cluster_routes or parameters.confine_routes:
-            # Later steps must tell the container runtime's links from Dragoman's. The kernel's link group marks them.
-            with step(f"set the group of {numbers.CLUSTER_LINK}"):
-                owners.mark_runtime_links(self.netlink)
-
-        if parameters.remove_default_route:
-            with step(f"remove the default route of {numbers.CLUSTER_LINK}"):
-                cluster.remove_defaults(self.netlink, self.link.index)
-
-        own_subnets = [ip_network(address, strict=False) for address in parameters.addresses]
-        if parameters.keep_cluster_routes or (
-            parameters.confine_routes and confinement.shared_subnets(own_subnets, routes)
-        ):
-            with step(f"keep the cluster's routes on {numbers.CLUSTER_LINK}"):
-                cluster.keep(self.netlink, self.link.index, parameters.cluster_networks)
 
     def _acquire_lease(self, leases: Leases | None, table: int, routes: Sequence[Entry]) -> None:
         if leases is None:
@@ -428,55 +375,6 @@ class PodLink:
             raise DeviceError(f"the manager of link {self.link.name} does not support dhcpSendHostname")
         return self.pod_name[:_MAX_HOST_NAME].rstrip("-.")
 
-    def _add_routing(self, routes: Sequence[Entry]) -> None:
-        """Add the routes, then the written and inherited rules and neighbours."""
-        self._add_routes(routes)
-        for rule in self.parameters.rules:
-            add_rule(self.netlink, rule)
-        for entry in _inherited.rules(self.snapshot, self.parameters):
-            with step(f"add the inherited rule of priority {entry.get('priority', 0)} to table {entry['table']}"):
-                _configure.add_rule(self.netlink, entry)
-        self._add_neighbours(self._permanent_neighbours())
-
-    def _add_routes(self, routes: Sequence[Entry]) -> None:
-        for entry in routes:
-            with step(f"add route {_configure.describe_route(entry)} over link {self.link.name}"):
-                add_route(self.netlink, self.link.index, entry, self.snapshot["ifindex"])
-
-    def _permanent_neighbours(self) -> list[Entry]:
-        written = [
-            {"family": socket.AF_INET6 if ":" in neighbour.address else socket.AF_INET, "state": _NUD_PERMANENT}
-            | {"dst": neighbour.address, "lladdr": neighbour.mac}
-            for neighbour in self.parameters.neighbours
-        ]
-        return [*self._inherited("neighbours"), *written]
-
-    def _add_neighbours(self, neighbours: Sequence[Entry]) -> None:
-        for entry in neighbours:
-            with step(f"add neighbour {entry['dst']} on link {self.link.name}"):
-                _configure.add_neighbour(self.netlink, self.link.index, entry)
-
-    def _route_by_source(self) -> None:
-        """Set up source routing, and the routing that ``keepClusterRoutes`` and ``confineRoutes`` ask for.
-
-        The written rules have been added before, so they win over rules of the same priority that are added here.
-        """
-        with step(f"set up source routing for link {self.link.name}"):
-            # With dhcpDefaultRoute, the DHCP client fills the link's table.
-            dhcp_fills_table = self.parameters.dhcp_default_route is not None
-            if self.parameters.source_routing:
-                link_tables.enable(self.netlink, self.link)
-            elif self.parameters.keep_cluster_routes and not dhcp_fills_table:
-                link_tables.enable_after_main(self.netlink, self.link)
-            if self.parameters.confine_routes:
-                confinement.enable(self.netlink, self.link, self.parameters.cluster_networks, self._ephemeral_ports())
-            changes.update(self.netlink, self.link.index, gateways=self._routers(), routes=self._written_routes())
-
-    def _ephemeral_ports(self) -> range:
-        with netns.entered(self.handle):
-            first, last = (self.proc / "sys/net/ipv4/ip_local_port_range").read_text().split()
-        return range(int(first), int(last) + 1)
-
     def _announce(self, addresses: Sequence[Entry], *, was_probed: bool) -> None:
         """Announce the addresses to the neighbours in the two cases in which the kernel has not done so.
 
@@ -493,18 +391,17 @@ class PodLink:
         notify = {socket.AF_INET: ipv4.get("arp_notify"), socket.AF_INET6: ipv6.get("ndisc_notify")}
         ips = [entry["local"] for entry in addresses if notify[entry["family"]] != "0"]
         router = self.parameters.forwarding or ipv6.get("forwarding", "0") != "0"
-        delay = _probe_history.of(self.snapshot["identity"]).delay_for(sum(":" not in ip for ip in ips))
+
+        arp_packets = sum(":" not in ip for ip in ips)
+        delay = _probe_history.of(self.snapshot["identity"]).delay_for(arp_packets)
         # A bridge's port drops frames just after a change of carrier.
         is_settled = not (self.link.kind == "veth" and self._has_probed_early())
-        if was_probed and is_settled and not delay and (self.netlink.link_at(self.link.index) or self.link).carrier:
+        may_send_now = was_probed and is_settled and not delay
+        if may_send_now and (self.netlink.link_at(self.link.index) or self.link).carrier:
             with contextlib.suppress(PermissionError):  # An agent without CAP_NET_RAW has logged that it cannot probe.
                 _neighbours.announce(self.target, self.link, ips, router=router)
         elif ips:
             _neighbours.announce_on_carrier(self.target, self.link.index, ips, router=router, delay=delay)
-
-
-def _of_ipv6(entries: Sequence[Entry]) -> list[Entry]:
-    return [entry for entry in entries if entry["family"] == socket.AF_INET6]
 
 
 @contextlib.contextmanager

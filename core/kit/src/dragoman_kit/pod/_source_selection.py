@@ -46,9 +46,11 @@ _LABEL_HEADER = struct.Struct("=BxBxII")
 
 def prefer_assigned(inside: Netlink, handle: int, proc: Path, link: LinkInfo, addresses: Sequence[str]) -> None:
     """Prefer the IPv6 ones of ``addresses``, which are on the link. ``handle`` is the pod's. Raises ``OSError``."""
-    assigned = [IPv6Interface(address) for address in addresses if ":" in address]
-    if not (assigned := [address for address in assigned if not address.is_link_local]):
+    ipv6 = [IPv6Interface(address) for address in addresses if ":" in address]
+    assigned = [address for address in ipv6 if not address.is_link_local]
+    if not assigned:
         return
+
     with netns.entered(handle):
         folder = proc / "sys/net/ipv6/conf" / link.name
         prefers_temporary = int((folder / "use_tempaddr").read_text()) >= _PREFER_TEMPORARY
@@ -59,7 +61,8 @@ def prefer_assigned(inside: Netlink, handle: int, proc: Path, link: LinkInfo, ad
     labels = {} if prefers_temporary else dict.fromkeys(_KERNEL_LABELS, _GLOBAL_LABEL)
     for address in assigned:
         prefix = IPv6Network((address.ip, _SLAAC_LENGTH), strict=False)
-        labels[prefix if identifier is None else IPv6Network(prefix[identifier])] = _AUTOCONFIGURED_LABEL
+        autoconfigured = prefix if identifier is None else IPv6Network(prefix[identifier])
+        labels[autoconfigured] = _AUTOCONFIGURED_LABEL
     for address in assigned:
         labels[IPv6Network(address.ip)] = _kernel_label(address.ip) if prefers_temporary else _GLOBAL_LABEL
     inside.exchange(*(_label_request(link.index, prefix, label) for prefix, label in labels.items()))

@@ -16,6 +16,7 @@ from dragoman_hookspecs import AddressConflict, DeviceError, Netns
 from dragoman_kit import netns
 from dragoman_kit.netlink import LinkInfo, Netlink, step
 from dragoman_kit.pod import _conflicts, _muting, _neighbours, _probe_history
+from dragoman_kit.pod._attached import require_link
 from dragoman_kit.pod._holders import HolderSearch
 from dragoman_kit.pod._packets import checksum
 
@@ -37,7 +38,7 @@ def probe_muted(target: Netns, interface: str, addresses: Sequence[str], *, iden
     other probes, it may first wait a second for the limit on ARP. Raises ``DeviceError``, also without carrier.
     """
     with step(f"probe on link {interface}"):
-        link = _require(target, interface)
+        link = _read_link(target, interface)
         if not link.carrier:
             raise DeviceError(f"link {interface} has no carrier; check the cable")
         if not _conflicts.can_probe(link):
@@ -51,7 +52,8 @@ def probe_muted(target: Netns, interface: str, addresses: Sequence[str], *, iden
 
         history = _probe_history.of(identity)
         history.forget_old_samples()
-        sender_netns, sender, mark = (netns.own(), host_link, 0) if host_link else (target, link, _muting.PROBE_MARK)
+        sender_netns, sender = (netns.own(), host_link) if host_link else (target, link)
+        mark = 0 if host_link else _muting.PROBE_MARK
         with _neighbours.resolver(sender_netns, sender, addresses, mark=mark) as resolver:
             search = HolderSearch(
                 resolver=resolver,
@@ -71,7 +73,7 @@ def announce_link(target: Netns, interface: str, addresses: Sequence[str], *, id
     The link also reports its multicast groups, and asks for the router advertisements that it has missed.
     """
     with step(f"announce the addresses of link {interface}"):
-        link = _require(target, interface)
+        link = _read_link(target, interface)
         if not link.up or not _neighbours.is_ethernet(link):
             return
 
@@ -89,11 +91,9 @@ def announce_link(target: Netns, interface: str, addresses: Sequence[str], *, id
             _neighbours.solicit_routers(target, link, source)
 
 
-def _require(target: Netns, interface: str) -> LinkInfo:
+def _read_link(target: Netns, interface: str) -> LinkInfo:
     with netns.opened(target) as handle, Netlink.inside(handle) as inside:
-        if (link := inside.link(interface)) is None:
-            raise DeviceError(f"the pod has no link {interface}")
-    return link
+        return require_link(inside, interface)
 
 
 def _probing_host_link(link: LinkInfo) -> LinkInfo | None:

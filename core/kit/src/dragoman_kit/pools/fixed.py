@@ -43,8 +43,7 @@ _MAX_LABELS: Final = 16
 
 def _addresses(text: str) -> str:
     """Return an address or ``FIRST-LAST`` in its canonical form. Raises ``ValueError``."""
-    span = ipset.parse(text.replace(" ", ""))
-    return "-".join(str(ipset.ip(address)) for address in dict.fromkeys((span.start, span.stop - 1)))
+    return ipset.span_text(ipset.parse(text.replace(" ", "")))
 
 
 _IP = values.IP_ADDRESS.pattern

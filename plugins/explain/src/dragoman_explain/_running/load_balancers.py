@@ -1,7 +1,7 @@
 """Finds the load balancers that a pod cannot reach while its own node announces them.
 
 A load balancer in layer 2 mode, such as MetalLB, answers ARP for a Service's address on one node's NIC. A pod whose
-macvlan link is in that subnet asks on the link, and so never reaches that NIC if it is the link's parent. The cure is
+macvlan link is in that subnet asks on the link, and so never reaches that NIC if it is the link's parent. The fix is
 a more specific route over ``eth0``, where the node's proxy serves the address.
 
 No common API shows which node announces an address, and that may change at any time. So the finding is a note.
@@ -35,7 +35,7 @@ def unreachable(
                 yield _note(link, what, node, "its addresses")
             continue
 
-        hidden = [ip for ip in sorted(announced, key=str) if _is_sought_on(link, links, ip)]
+        hidden = [ip for ip in sorted(announced, key=str) if _is_on_link(link, links, ip)]
         # The cluster's link cannot carry an IP version that the cluster lacks.
         if hidden := [ip for ip in hidden if ip.version in versions]:
             what = "the load balancer " + some([f"{ip} (Service {announced[ip]})" for ip in hidden])
@@ -57,7 +57,7 @@ def _bypasses_parent(link: Link) -> bool:
     return is_stacked and bool(link.routes) and not (link.vrf or link.bond)
 
 
-def _is_sought_on(link: Link, links: Sequence[Link], ip: _Ip) -> bool:
+def _is_on_link(link: Link, links: Sequence[Link], ip: _Ip) -> bool:
     """Return whether the pod's best route to an address leads directly over the link, and not through a router."""
     routes = [route for route in link.routes or () if ip in route.network and not route.table]
     best = max(routes, key=lambda route: route.network.prefixlen, default=None)

@@ -46,7 +46,7 @@ def sections(pool: JsonObject, devices: Iterable[PodDevice] | None) -> Iterator[
     held = 0
     for item in items:
         users = {slot: _users(slot, by_address) for slot in item.slots}
-        held += sum(any(user.role != AddressRole.STANDBY for user in own) for own in users.values())
+        held += sum(map(_has_holder, users.values()))
         failover = {"failover": f"after {seconds} s" if seconds and item.allows_standby else ""}
         rows += (row | failover for row in _rows(item, users, nobody))
 
@@ -71,6 +71,10 @@ def _users(slot: Slot, by_address: Mapping[str, set[_User]]) -> list[_User]:
     return sorted({user for address in slot.addresses for user in by_address.get(str(ipset.ip(address)), ())})
 
 
+def _has_holder(users: Iterable[_User]) -> bool:
+    return any(user.role != AddressRole.STANDBY for user in users)
+
+
 def _rows(item: FixedItem, users: Mapping[Slot, Sequence[_User]], nobody: _User) -> Iterator[JsonObject]:
     free = [slot for slot in item.slots if not users[slot]]
     is_collapsed = len(free) > _MAX_FREE_ROWS
@@ -80,9 +84,8 @@ def _rows(item: FixedItem, users: Mapping[Slot, Sequence[_User]], nobody: _User)
             yield _row(addresses, item.user(slot), user)
     if is_collapsed:
         spans = IpSet.of(address for slot in free for address in slot.addresses).intervals
-        ends = (dict.fromkeys((span.start, span.stop - 1)) for span in spans)
-        yield _row(["-".join(str(ipset.ip(end)) for end in pair) for pair in ends], item.users, nobody)
+        yield _row([ipset.span_text(span) for span in spans], item.users, nobody)
 
 
-def _row(addresses: list[str], meant: str, user: _User) -> JsonObject:
-    return {"addresses": addresses, "for": meant, "pod": user.pod, "node": user.node, "role": str(user.role)}
+def _row(addresses: list[str], meant_for: str, user: _User) -> JsonObject:
+    return {"addresses": addresses, "for": meant_for, "pod": user.pod, "node": user.node, "role": str(user.role)}

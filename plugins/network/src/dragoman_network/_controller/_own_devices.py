@@ -35,7 +35,8 @@ class OwnDevices:
 
     def choose(self, body: JsonObject, shared: Translation) -> Translation:
         """Return a Network's translation ``shared``, or the one with its own device, which then stays the same."""
-        name, version = shared.name, f"{body['metadata']['uid']}/{body['metadata'].get('generation', 0)}"
+        name, metadata = shared.name, body["metadata"]
+        version = f"{metadata['uid']}/{metadata.get('generation', 0)}"
         move = self._moves.get(name)
         if move and move.version == version:
             return move.own
@@ -43,10 +44,10 @@ class OwnDevices:
             self.forget(name)
             return shared
 
-        own, record = translate(body, self._driver, may_share=False), FragmentRecord(own_device_version=version)
-        own = replace(
-            own, links=tuple(replace(link, fragment=with_record(link.fragment, record)) for link in own.links)
-        )
+        own = translate(body, self._driver, may_share=False)
+        record = FragmentRecord(own_device_version=version)
+        links = tuple(replace(link, fragment=with_record(link.fragment, record)) for link in own.links)
+        own = replace(own, links=links)
         self._moves[name] = _Move(version, shared, own)
         return own
 
@@ -74,6 +75,6 @@ class OwnDevices:
     def _is_refused_everywhere(self, shared: Link) -> bool:
         reports = self._watches.conflicts.get(shared.fragment_name)
         refusing = {report.name for report in reports if shared.fragment_name in report.withheld}
-        return bool(refusing) and all(
-            published.node in refusing for published in self._watches.offers.get(shared.entry)
-        )
+        if not refusing:
+            return False
+        return all(offer.node in refusing for offer in self._watches.offers.get(shared.entry))

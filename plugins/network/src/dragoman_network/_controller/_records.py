@@ -79,7 +79,8 @@ class Records:
 
     def _of_fragment(self, fragment: JsonObject) -> FragmentRecord:
         annotations = FragmentAnnotations(fragment)
-        record, stored = annotations.record, self._watches.stored(annotations.network)
+        record = annotations.record
+        stored = self._watches.stored(annotations.network)
         network = self._watches.networks.first(annotations.network)
         if network is None:
             return copy.replace(record, access=None)  # Its VLANs stay closed while its pods run.
@@ -122,7 +123,7 @@ class Records:
             if (current := self.current(body)) != body:
                 self._write(current)
 
-        problem = stored.pool and _too_many(stored.pool, self._service_addresses(stored.pool))
+        problem = stored.pool and _overflow_problem(stored.pool, self._service_addresses(stored.pool))
         if problem != self.problems.get(name):
             if problem:
                 self.problems[name] = problem
@@ -151,10 +152,11 @@ def _fitting(addresses: IpSet, pool: JsonObject) -> IpSet:
     return addresses
 
 
-def _too_many(pool: JsonObject, addresses: IpSet) -> Problem | None:
+def _overflow_problem(pool: JsonObject, addresses: IpSet) -> Problem | None:
     if not (rest := addresses - _fitting(addresses, pool)):
         return None
-    name, first, last = pool["metadata"]["name"], ipset.ip(rest.span[0]), ipset.ip(rest.span[-1])
+    name = pool["metadata"]["name"]
+    first, last = ipset.ip(rest.span[0]), ipset.ip(rest.span[-1])
     return Problem(
         reason="TooManyReservedAddresses",
         message=f"LoadBalancer Services have {addresses.size:,} addresses of network {name}, too many to list, "

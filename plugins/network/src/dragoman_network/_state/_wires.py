@@ -22,7 +22,8 @@ def wire_of(fragment: JsonObject, stored: Stored) -> ClosedWire:
     vlans = {annotations.vlan} if annotations.vlan else _vlans(list_at(entry, "vlans"))
 
     # The entry of VFs names no VLAN. So an outdated fragment keeps those that the class had.
-    if not vlans and ("ConfigFragment", fragment["metadata"]["name"]) in stored.in_force().objects:
+    key = ("ConfigFragment", fragment["metadata"]["name"])
+    if not vlans and key in stored.in_force().objects:
         vlans = _of_class(stored.parameters)
     elif not vlans and (before := annotations.record.closed_wire):
         vlans = set(before.vlans)

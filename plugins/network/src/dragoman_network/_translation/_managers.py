@@ -48,7 +48,8 @@ def faults(spec: NetworkSpec, managers: Mapping[str, DeviceManager]) -> Iterator
 
 
 def _parent_faults(spec: NetworkSpec, cls: type) -> Iterator[Fault]:
-    keys, lacks = schema.keys(cls), f"its class {cls.__name__} lacks the field"
+    keys = schema.keys(cls)
+    lacks = f"its class {cls.__name__} lacks the field"
     if spec.selectors and "selectors" not in keys:
         yield Fault("spec.selectors", f"manager {spec.type} takes no selectors: {lacks} selectors")
     if "parentIfName" not in keys and (spec.parent or any(group.parent for group in spec.groups)):

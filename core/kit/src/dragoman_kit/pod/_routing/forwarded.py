@@ -29,10 +29,10 @@ def close_cluster(inside: Netlink, interface: str, networks: Iterable[str], link
     ``links`` are the parameters of all the pod's links. Raises ``OSError``.
     """
     owners.mark_runtime_links(inside)
-    given = owners.Owners(inside)
-    if given.cluster is None:
+    link_owners = owners.Owners(inside)
+    if link_owners.cluster is None:
         return
-    cluster_group = given.group(given.cluster)
+    cluster_group = link_owners.group(link_owners.cluster)
 
     # The first rule does not see the routes that are outside the main table, so their destinations are left out.
     in_other_tables = [_networks_of(link) for link in links if link.confine_routes or link.rules]

@@ -20,11 +20,11 @@ _HAS_GATEWAY = nlattr.pack(_RTA_GATEWAY, bytes(16))[:4]
 def without_covered(routes: Sequence[Entry], inherited: Sequence[Entry]) -> list[Entry]:
     """Return the routes, except those to remote subnets that an inherited route of the main table contains."""
     wider = [entries.destination(route) for route in inherited if route["table"] == numbers.MAIN_TABLE]
-    return [
-        route
-        for route in routes
-        if not (_is_remote(route) and any(entries.contains(each, entries.destination(route)) for each in wider))
-    ]
+
+    def is_covered(route: Entry) -> bool:
+        return any(entries.contains(network, entries.destination(route)) for network in wider)
+
+    return [route for route in routes if not (_is_remote(route) and is_covered(route))]
 
 
 def follow_router(inside: Netlink, index: int) -> None:

@@ -9,7 +9,7 @@ import ipaddress
 import struct
 from collections.abc import Iterable
 
-from dragoman_kit.netlink import Entry, Netlink, _prefilters, nlattr
+from dragoman_kit.netlink import Entry, Netlink, _configure, _prefilters, nlattr
 
 _AF_INET, _IFLA_INET_CONF = 2, 1
 _ARP_SETTINGS = {
@@ -31,7 +31,7 @@ def subnet(address: Entry) -> ipaddress.IPv4Network | ipaddress.IPv6Network:
 
 def host(address: Entry) -> ipaddress.IPv4Network | ipaddress.IPv6Network:
     """Return an address as a network with only that address: a /32 or a /128."""
-    return ipaddress.ip_network(address.get("local") or address["address"])
+    return ipaddress.ip_network(_configure.own_ip(address))
 
 
 def peers(inside: Netlink, index: int) -> set[int]:
