@@ -72,6 +72,7 @@ STATUS_CASES = {
     "renamed label of a Job": (running(labels=RENAMED, owner="Job"), ""),
     "other namespace": (running(labels=RENAMED, namespace="other"), ""),
     "neighbour of the holder": ([*running("web", RENAMED), *running(host=50)], ""),
+    "held by a dead node": ([*running(labels=RENAMED), reservation(BEFORE, nodeName="b", lease="x")], ""),
     "held elsewhere": ([*running(labels=RENAMED), *running("old", host=50, namespace="other")], ""),
 }
 

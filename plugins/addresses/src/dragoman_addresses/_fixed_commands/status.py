@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 from dragoman_addresses._missing_pools import pools_in_use
 from dragoman_addresses.claims import Usage, named_pools, unreported_nodes, usages
 from dragoman_addresses.controller._missed_addresses import missed_address
-from dragoman_addresses.pool._fixed import item_of
+from dragoman_addresses.pool._fixed import item_of, select
 from dragoman_addresses.pool._pods import has_ended
 from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, FIXED, Reservation
 from dragoman_addresses.pool._workloads import is_of_job
@@ -108,7 +108,7 @@ def _unused(request: ExplainStatus, pool: Pool, members: Sequence[_PoolPod]) -> 
     for item in pool.fixed:
         pods = unmatched.get(item.spec.namespace)
         # Only then is it worth looking for holders elsewhere.
-        if pods and not _is_held(item, held) and not _is_held(item, _held_anywhere(request.objects)):
+        if pods and not _is_held(item, held) and not _is_held_elsewhere(request.objects, pool, item):
             addresses = some([str(slot) for slot in item.slots])
             names = some([f"{item.spec.namespace}/{name}" for name in sorted(pods)])
             yield Cause(
@@ -120,6 +120,14 @@ def _unused(request: ExplainStatus, pool: Pool, members: Sequence[_PoolPod]) -> 
 
 def _is_held(item: FixedItem, held: set[int]) -> bool:
     return any(address in held for slot in item.slots for address in slot.addresses)
+
+
+def _is_held_elsewhere(objects: ObjectReader, pool: Pool, item: FixedItem) -> bool:
+    if _is_held(item, _held_anywhere(objects)):
+        return True
+    # A node that is down stays the holder after its pod's claim is gone.
+    stored = select(_reservations(objects) or (), pool, item.spec.namespace, item.slots)
+    return any(reservation.holders for _, reservation in stored)
 
 
 @once_per_reader
