@@ -1,14 +1,17 @@
 """The contract on veth links, and discovery on a fake sysfs. tests/lab runs the manager on emulated hardware."""
 
+import time
 from dataclasses import replace
+from types import SimpleNamespace
 
 import pytest
 
-from dragoman_hookspecs import HostPaths, InvalidConfig, Link
+from dragoman_hookspecs import EarlyProbe, HostPaths, InvalidConfig, Link, Parameters, ProbeAttempt
 from dragoman_kit.hardware.rdma import RdmaMover
 from dragoman_kit.host import identity
 from dragoman_kit.managers._companions import Companions
 from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit.pod import _neighbours, probe_early
 from dragoman_netdev import plugin
 from dragoman_netdev.discovery import discover
 from dragoman_netdev.settings import NamedSelector, NetdevSettings, Selector
@@ -33,6 +36,24 @@ class TestNetdev(ManagerContract):
     def test_only_selected_links_are_offered(self, bench, tmp_path):
         assert [device.name for device in bench.scan().devices] == ["nic-data0", "nic-data1"]
         assert Bench.of(plugin, NetdevSettings(), tmp_path, self.limit).scan().devices == ()
+
+    def test_a_nic_that_waits_for_carrier_in_its_probe_is_not_unhealthy(self, bench, monkeypatch):
+        with Netlink() as netlink:
+            for name in ("data0", "switch0"):
+                netlink.set_link(netlink.link(name).index, up=False)
+        (device, _), causes = bench.scan().devices, []
+
+        def scan_and_connect(_seconds):
+            causes.append(bench.scan().devices[0].unhealthy)
+            with Netlink() as netlink:
+                netlink.set_link(netlink.link("switch0").index, up=True)
+
+        monkeypatch.setattr(_neighbours, "time", SimpleNamespace(monotonic=time.monotonic, sleep=scan_and_connect))
+        link = Link(name="data0", identity=device.identity)
+        parameters = Parameters(addresses=("192.0.2.9/24",), detect_conflicts=True)
+        assert probe_early(link, parameters, ProbeAttempt(), gateways=(), host=HostPaths()) is EarlyProbe.SILENT
+        assert causes
+        assert not any(causes)
 
     def test_a_named_selector_gets_only_the_links_that_no_other_has(self, bench, tmp_path):
         both = NamedSelector(name="both", if_names=("data0", "data1"))

@@ -19,6 +19,7 @@ from dragoman_kit.hardware.rdma_only import Facts
 from dragoman_kit.host import Selected, Selector, identity, select, tags
 from dragoman_kit.netlink import LinkInfo
 from dragoman_kit.networks import HOST_ADDRESS
+from dragoman_kit.pod import is_up_for_probe
 from dragoman_netdev import _addressed_nics, functions
 from dragoman_netdev._addressed_nics import AddressedNics
 from dragoman_netdev.settings import NamedSelector, by_entry, fitting, giving_rdma, with_entry
@@ -225,7 +226,9 @@ def _device(sys: Path, nic: _Nic, rdma_devices: Sequence[rdma.RdmaDevice]) -> De
         attributes={name: value for name, value in attributes.items() if value is not None} | topology,
         filter_values={"ifNames": frozenset({link.name, *link.altnames}), "drivers": driver or ""},
     )
-    if link.up and not link.carrier and link.kind != "tun":  # a tap gets its carrier from the program in the pod
+    # A tap gets its carrier from the program in the pod.
+    should_have_carrier = link.up and link.kind != "tun" and not is_up_for_probe(link)
+    if should_have_carrier and not link.carrier:
         device = device.with_cause(link_outage(f"link {link.name} has no carrier", no_carrier=[link.name]))
     return functions.with_function(sys, device, function) if function else device
 

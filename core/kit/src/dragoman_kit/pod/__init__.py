@@ -17,7 +17,7 @@ from dragoman_kit.pod._attached import FoundLink, find_attached
 from dragoman_kit.pod._conflicts import conflicts_on_host
 from dragoman_kit.pod._created import delete_inside
 from dragoman_kit.pod._dhcp.leases import Leases
-from dragoman_kit.pod._early_probe import end_early_probes, probe_early
+from dragoman_kit.pod._early_probe import end_early_probes, is_up_for_probe, probe_early
 from dragoman_kit.pod._link_watcher import LinkChanges, LinkWatcher
 from dragoman_kit.pod._links import find_inside, move_in, snapshot
 from dragoman_kit.pod._muting import mute_link, muting_obstacle, set_muted, unmute_link
@@ -44,6 +44,7 @@ __all__ = [
     "end_early_probes",
     "find_attached",
     "find_inside",
+    "is_up_for_probe",
     "move_back",
     "move_in",
     "mute_link",

@@ -64,11 +64,16 @@ def probe_early(
         return EarlyProbe.SILENT
 
 
+def is_up_for_probe(link: LinkInfo) -> bool:
+    """Return whether a link of the host is up only for its probe. Hardware then lacks carrier for some seconds."""
+    return link.group in (_PROBING, _PROBING_WITH_IPV6_PAUSED)
+
+
 def end_early_probes(host: HostPaths) -> None:
     """Take down the links that a killed agent has left in the middle of a probe. Raises ``DeviceError``."""
     with step("end interrupted probes"), Netlink() as netlink:
         for link in host_links(netlink):
-            if link.group in (_PROBING, _PROBING_WITH_IPV6_PAUSED):
+            if is_up_for_probe(link):
                 _take_down(netlink, link, host.proc)
 
 
