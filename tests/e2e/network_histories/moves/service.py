@@ -5,6 +5,7 @@ import contextlib
 import itertools
 import socket
 from dataclasses import dataclass
+from pathlib import Path
 
 from dragoman_addresses.pool._reservations import Reservation
 from dragoman_addresses.spec import StoredPool
@@ -184,11 +185,15 @@ class Service:
 
 def _serve(pod):
     """Run the pod's server in this process, which is cheaper than a program in its container."""
-    with netns.opened(str(pod.node.harness.node.pods.netns(pod.name))) as handle, netns.entered(handle):
+    namespace = Path(pod.node.harness.node.pods.netns(pod.name))
+    with netns.opened(str(namespace)) as handle, netns.entered(handle):
         server = pod.server = socket.socket(socket.AF_INET, socket.SOCK_DGRAM | socket.SOCK_NONBLOCK)
     server.bind(("", PORT))
 
     def reply():
+        if not namespace.exists():  # The sandbox has ended. The socket would keep its namespace and its link alive.
+            _stop_serving(pod)
+            return
         with contextlib.suppress(OSError):  # The link has been muted or removed since the question came.
             question, client = server.recvfrom(100)
             server.sendto(question + b" " + pod.name.encode(), client)
@@ -200,3 +205,4 @@ def _stop_serving(pod):
     if pod.server:
         asyncio.get_running_loop().remove_reader(pod.server)
         pod.server.close()
+        pod.server = None
