@@ -22,7 +22,7 @@ from dragoman_kit.json_access import objects_at
 from dragoman_kit.labels import LabelRequirement
 from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.pools import ipset
-from dragoman_kit.pools.fixed import FixedItem, FixedSpec
+from dragoman_kit.pools.fixed import FixedItem, FixedSpec, Slot
 from dragoman_kit.pools.ipset import IpSet
 from dragoman_kit.pools.overlap import Footprint, overlaps
 from dragoman_kit.pools.spec import PoolSpec, Subnet, WhereaboutsSpec, read_spec, routes_in, usable_ranges
@@ -56,6 +56,8 @@ class Pool:
     whereabouts: WhereaboutsSpec | None
     """Set if the pool shares its ranges with the IPAM plugin whereabouts."""
     fixed: tuple[FixedItem, ...] = ()
+    fixed_slots: Mapping[str, tuple[FixedItem, Slot]] = field(default_factory=dict, compare=False, repr=False)
+    """The slots of ``fixed`` by their names, each with its item."""
     written_fixed: tuple[FixedSpec, ...] = ()
     """The items before any are merged."""
     fixed_addresses: IpSet = field(default_factory=IpSet)
@@ -344,6 +346,7 @@ def _pool(name: str, spec_json: str) -> Pool:
         whereabouts=spec.whereabouts,
         group_by=spec.group_by,
         fixed=fixed,
+        fixed_slots={slot.name: (item, slot) for item in fixed for slot in item.slots},
         written_fixed=spec.fixed,
         fixed_addresses=fixed_addresses,
         empty_values=tuple(schema.empty_errors(PoolSpec, written, "spec")),

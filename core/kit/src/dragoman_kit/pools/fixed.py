@@ -111,6 +111,14 @@ class Slot(NamedTuple):
     def __str__(self) -> str:
         return " and ".join(str(ipset.ip(address)) for address in self.addresses)
 
+    @property
+    def name(self) -> str:
+        """What identifies it across edits.
+
+        A MAC goes first, so that two pods never have it at once, also if an edit changes the address beside it.
+        """
+        return self.mac or str(ipset.ip(self.addresses[0]))
+
 
 class FixedItem(NamedTuple):
     """A valid item of ``fixed``, or two merged ones."""
@@ -154,7 +162,7 @@ def first_match(
 def _matches(spec: FixedSpec, namespace: str, labels: Mapping[str, object], stateful_set: str | None) -> bool:
     if spec.namespace != namespace or spec.stateful_set not in (None, stateful_set):
         return False
-    return all(labels.get(key) == value for key, value in (spec.pod_labels or {}).items())
+    return not spec.pod_labels or spec.pod_labels.items() <= labels.items()
 
 
 def ignored_items(specs: Sequence[FixedSpec]) -> Iterator[tuple[int, str]]:

@@ -26,6 +26,7 @@ _ADDED_LABELS: Final = {
     "CronJob": _JOB_LABELS,
 }
 """The labels that Kubernetes adds to the pods of each kind."""
+_ALL_ADDED_LABELS: Final = frozenset(key for keys in _ADDED_LABELS.values() for key in keys)
 
 
 class _Pods(NamedTuple):
@@ -37,6 +38,10 @@ class _Pods(NamedTuple):
     name: str
     set_name: str | None
     """The StatefulSet or operator's set to which they belong."""
+
+    @property
+    def title(self) -> str:
+        return f"{self.kind} {self.name}"
 
     @property
     def labels(self) -> JsonObject:
@@ -51,24 +56,59 @@ class _Pods(NamedTuple):
         return first_match([item], spec.namespace, added | self.labels, self.set_name) is item
 
 
+class _Namespace:
+    """The pods of a namespace, indexed so that an item is not compared with them all."""
+
+    def __init__(self) -> None:
+        self.all_pods: list[_Pods] = []
+        self.top_level_names: set[str] = set()
+        """The kind and name of each workload that has no owner."""
+        self._of_operators: list[_Pods] = []
+        """These may get any label and name."""
+        self._by_label: defaultdict[tuple[str, str], list[_Pods]] = defaultdict(list)
+        self._by_set: defaultdict[str | None, list[_Pods]] = defaultdict(list)
+
+    def add(self, pods: _Pods) -> None:
+        self.all_pods.append(pods)
+        if not object_at(pods.workload, "metadata").get("ownerReferences"):
+            self.top_level_names.add(pods.title)
+        if pods.kind not in ("Pod", *BUILT_IN):
+            self._of_operators.append(pods)
+            return
+        self._by_set[pods.set_name].append(pods)
+        for key, value in pods.labels.items():
+            if isinstance(value, str):
+                self._by_label[key, value].append(pods)
+
+    def matching(self, item: FixedItem) -> list[_Pods]:
+        """Return the pods that an item can match."""
+        labels = (label for label in (item.spec.pod_labels or {}).items() if label[0] not in _ALL_ADDED_LABELS)
+        choices = [self._by_label[label] for label in labels]
+        if item.spec.stateful_set:
+            choices.append(self._by_set[item.spec.stateful_set])
+        candidates = [*min(choices, key=len), *self._of_operators] if choices else self.all_pods
+        return [pods for pods in candidates if pods.may_match(item)]
+
+
 def find(workloads: Sequence[JsonObject], sources: Sources, pools: Mapping[str, Pool]) -> Iterator[str]:
     """Yield the notes on these pools, which all have items."""
     if not pools:
         return
     namespaces = {"", *(item.spec.namespace for pool in pools.values() for item in pool.fixed)}
-    by_namespace: defaultdict[str, list[_Pods]] = defaultdict(list)
+    by_namespace: defaultdict[str, _Namespace] = defaultdict(_Namespace)
     for workload in workloads:
         if (namespace := text_at(workload, "metadata", "namespace")) in namespaces:
-            by_namespace[namespace] += _pods_of(workload)
+            for pods in _pods_of(workload):
+                by_namespace[namespace].add(pods)
 
     for pool in pools.values():
         for item in pool.fixed:
             # A chart often leaves the namespace to the installation, so such a workload may be meant by any item.
-            candidates = [*by_namespace[item.spec.namespace], *by_namespace[""]]
-            seen = candidates if item.spec.namespace == "default" else by_namespace[item.spec.namespace]
-            if matching := [pods for pods in candidates if pods.may_match(item)]:
+            own, unplaced = by_namespace[item.spec.namespace], by_namespace[""]
+            seen = [own, unplaced] if item.spec.namespace == "default" else [own]
+            if matching := [*own.matching(item), *unplaced.matching(item)]:
                 yield from _beyond_list(pool, item, matching, sources)
-            elif seen:
+            elif any(each.all_pods for each in seen):
                 yield _unmatched(pool, item, seen)
 
 
@@ -85,10 +125,10 @@ def _pods_of(workload: JsonObject) -> Iterator[_Pods]:
             yield pods
 
 
-def _unmatched(pool: Pool, item: FixedItem, seen: Sequence[_Pods]) -> str:
+def _unmatched(pool: Pool, item: FixedItem, seen: Sequence[_Namespace]) -> str:
     addresses = some([str(slot) for slot in item.slots])
-    owners = [pods for pods in seen if not object_at(pods.workload, "metadata").get("ownerReferences")]
-    names = some(sorted({f"{pods.kind} {pods.name}" for pods in owners or seen}))
+    top_level = {name for namespace in seen for name in namespace.top_level_names}
+    names = some(sorted(top_level or {pods.title for namespace in seen for pods in namespace.all_pods}))
     return (
         f"{pool.object_title} fixes {addresses} for {item.users}, which matches none of that namespace's "
         f"workloads here ({names}); if one of them is meant, correct the item or the pods' labels"

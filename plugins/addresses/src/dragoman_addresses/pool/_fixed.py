@@ -42,34 +42,28 @@ def slots_of(pool: Pool, pod: JsonObject) -> tuple[Slot, ...]:
 
 def item_for(reservation: Reservation, pool: Pool) -> FixedItem | None:
     """Return the item that has a reservation's slot."""
-    slot = _slot_of(reservation, pool)
-    return next((item for item in pool.fixed if slot in item.slots), None)
+    owner = reservation.owner
+    item, _ = pool.fixed_slots.get(owner.name, (None, None))
+    return item if item and owner.kind == FIXED and item.spec.namespace == reservation.namespace else None
 
 
 def owner_of(slot: Slot) -> Owner:
-    """Return the owner of a slot's reservation.
-
-    A MAC goes first, so that two pods never have it at once, also if an edit changes the address beside it.
-    """
-    return Owner(kind=FIXED, name=slot.mac or str(ipset.ip(slot.addresses[0])))
+    """Return the owner of a slot's reservation."""
+    return Owner(kind=FIXED, name=slot.name)
 
 
 def is_wanted(reservation: Reservation, pool: Pool) -> bool:
     """Return whether the pool still has the slot of a reservation."""
-    return _slot_of(reservation, pool) is not None
+    return item_for(reservation, pool) is not None
 
 
 def superseded(reservation: Reservation, pool: Pool) -> list[int]:
     """Return a reservation's addresses for which its slot has others now, as after an edit of an item with a MAC."""
-    slot = _slot_of(reservation, pool)
-    fixed = {ipset.family(address): address for address in slot.addresses} if slot else {}
+    if not is_wanted(reservation, pool):
+        return []
+    _, slot = pool.fixed_slots[reservation.owner.name]
+    fixed = {ipset.family(address): address for address in slot.addresses}
     return [address for address in reservation.addresses if fixed.get(ipset.family(address), address) != address]
-
-
-def _slot_of(reservation: Reservation, pool: Pool) -> Slot | None:
-    owner = reservation.owner
-    items = (item for item in pool.fixed if owner.kind == FIXED and item.spec.namespace == reservation.namespace)
-    return next((slot for item in items for slot in item.slots if owner_of(slot) == owner), None)
 
 
 def check_static(request: AssignAddresses, pool: Pool) -> None:
@@ -105,10 +99,13 @@ def select(
     reservations: Iterable[Reservation], pool: Pool, namespace: str, slots: Sequence[Slot]
 ) -> Iterator[tuple[Slot, Reservation]]:
     """Yield those of the reservations that belong to these slots, each with its slot."""
-    slot_by_owner = {owner_of(slot): slot for slot in slots}
+    by_name = {slot.name: slot for slot in slots}
+    place = pool.name, namespace
     for reservation in reservations:
-        if (reservation.pool, reservation.namespace) == (pool.name, namespace) and reservation.owner in slot_by_owner:
-            yield slot_by_owner[reservation.owner], reservation
+        # This runs for each pod and each reservation, so most are ruled out before an ``Owner`` is built.
+        slot = by_name.get(reservation.body["spec"]["owner"]["name"])
+        if slot and reservation.owner.kind == FIXED and (reservation.pool, reservation.namespace) == place:
+            yield slot, reservation
 
 
 def blank_of(driver: str, pool: Pool, namespace: str, slot: Slot) -> Reservation:

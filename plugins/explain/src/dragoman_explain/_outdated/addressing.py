@@ -190,8 +190,13 @@ def needs_other_address(link: PodLink, spec: JsonObject) -> bool:
 
 def _can_assign(link: PodLink, spec: JsonObject, address: _Address) -> bool:
     """Return whether a pool can give the link's successor this address."""
-    if any(_covers(text, address) for item in spec.get("fixed") or () for text in item["addresses"]):
-        return True  # The address provider explains for which pod it is fixed.
+    # The ranges go first, because most pods use them and ``fixed`` may be long.
+    fixed = (text for item in spec.get("fixed") or () for text in item["addresses"])
+    # The address provider explains for which pod an address is fixed.
+    return _is_in_ranges(link, spec, address) or any(_covers(text, address) for text in fixed)
+
+
+def _is_in_ranges(link: PodLink, spec: JsonObject, address: _Address) -> bool:
     if address in _next_hops([*spec["ranges"], *(spec.get("routes") or ())]):
         return False
     is_requested = any(ip_interface(text).ip == address for text in link.parameters.get("requestedAddresses") or ())

@@ -35,7 +35,7 @@ def unreachable(
                 yield _note(link, what, node, "its addresses")
             continue
 
-        hidden = [ip for ip in sorted(announced, key=str) if _is_on_link(link, links, ip)]
+        hidden = [ip for ip in announced if _is_on_link(link, links, ip)]
         # The cluster's link cannot carry an IP version that the cluster lacks.
         if hidden := [ip for ip in hidden if ip.version in versions]:
             what = "the load balancer " + some([f"{ip} (Service {announced[ip]})" for ip in hidden])
@@ -71,7 +71,7 @@ def _is_on_link(link: Link, links: Sequence[Link], ip: _Ip) -> bool:
 
 @once_per_reader
 def _load_balancers(objects: ObjectReader) -> dict[_Ip, str] | None:
-    """Return the Service that has each address in its status, or None if the Services are unknown."""
+    """Return the Service that has each address in its status, sorted, or None if the Services are unknown."""
     if (services := objects.list(SERVICES)) is None:
         return None
     names = {}
@@ -79,4 +79,4 @@ def _load_balancers(objects: ObjectReader) -> dict[_Ip, str] | None:
         written = [text_at(ingress, "ip") for ingress in objects_at(service, "status", "loadBalancer", "ingress")]
         for address in parsed(written):
             names[address.ip] = f"{text_at(service, 'metadata', 'namespace')}/{service['metadata']['name']}"
-    return names
+    return {ip: names[ip] for ip in sorted(names, key=str)}

@@ -147,8 +147,8 @@ class Failovers:
         can_migrate = any(holder.instance for holder in reservation.holders)
         if pool is None or not pool.failover_seconds or can_migrate:
             return 0
-        items = (item for item in pool.fixed if item.allows_standby and item.spec.namespace == reservation.namespace)
-        has_item = any(_fixed.owner_of(item.slots[0]) == reservation.owner for item in items)
+        item = _fixed.item_for(reservation, pool)
+        has_item = item is not None and item.allows_standby
         # Running standbys outlast an edit of their item.
         return pool.failover_seconds if has_item or any(link.is_standby for link in links) else 0
 
