@@ -11,13 +11,13 @@ import re
 import subprocess
 import sys
 import tempfile
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
 import yaml
 
-from tests.bench.growth import inputs
-from tests.bench.growth.programs import Cost, measure, sandbox
+from tests.bench.growth import fixed, inputs
+from tests.bench.growth.programs import Cost, Sandbox, measure, sandbox
 from tests.bench.growth.rows import ROWS, Row
 
 _STEEP = 13
@@ -42,7 +42,8 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as temporary:
         folder = options.keep or Path(temporary)
         folder.mkdir(parents=True, exist_ok=True)
-        seed = _seed(options.against or options.dragoman, folder)
+        seed = _seed(inputs.seed_of, options.against or options.dragoman, folder / "seed.json")
+        seed |= _seed(fixed.seed_of, options.dragoman, folder / "fixed-seed.json")  # An older release has no standbys.
         _print(_LINE.format("program; what grows", "sizes", "CPU seconds", "growth", "MB", "growth", "parse", ""))
         failures = 0
         for row in (row for row in ROWS if re.search(options.pattern, row.name)):
@@ -54,11 +55,10 @@ def main() -> int:
     return 1 if failures else 0
 
 
-def _seed(dragoman: Path, folder: Path) -> inputs.Seed:
-    file = folder / "seed.json"
+def _seed(read: Callable[[Sandbox], inputs.Seed], dragoman: Path, file: Path) -> dict[str, list[dict]]:
     if not file.exists():
-        with sandbox(dragoman, folder / "seed.log") as node:
-            file.write_text(json.dumps(inputs.seed_of(node)))
+        with sandbox(dragoman, file.with_suffix(".log")) as node:
+            file.write_text(json.dumps(read(node)))
     return json.loads(file.read_text())
 
 

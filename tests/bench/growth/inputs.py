@@ -64,35 +64,36 @@ def seed_of(node: Sandbox) -> Seed:
     return seed
 
 
-def _copy(objects, words, number):
-    uids = {body["metadata"]["uid"]: _uid(body["metadata"]["uid"], number) for body in objects}
+def copy(objects, words, number):
+    """Return the objects with these words replaced, and with UIDs that depend on the number."""
+    uids = {body["metadata"]["uid"]: uid_of(body["metadata"]["uid"], number) for body in objects}
     text = json.dumps(objects).replace("198.51.100.0/24", "10.0.0.0/12")
     for old, new in (words | uids).items():
         text = text.replace(old, new)
     return json.loads(text)
 
 
-def _uid(original, number):
+def uid_of(original, number):
     return str(uuid.uuid5(uuid.NAMESPACE_OID, f"{original} {number}"))
 
 
 def cluster(seed: Seed, nodes: int, *, replicas: int = 1) -> Iterator[dict]:
     """Yield a dump. The first ``replicas`` pods belong to the Deployment backup, and the rest to another."""
     (device,) = seed["claims"][0]["status"]["devices"]
-    yield from _copy([*seed["classes"], *seed["templates"], *seed["nad"], *seed["addresspools"]], {}, 0)
+    yield from copy([*seed["classes"], *seed["templates"], *seed["nad"], *seed["addresspools"]], {}, 0)
     for node in range(nodes):
         on_node = {'"sandbox"': f'"node-{node}"', "-sandbox-": f"-node-{node}-"}
-        yield from _copy([*seed["nodes"], *seed["slices"]], on_node, node)
+        yield from copy([*seed["nodes"], *seed["slices"]], on_node, node)
         for number in range(PODS_PER_NODE * node, PODS_PER_NODE * (node + 1)):
             address = ipaddress.ip_address("10.0.0.10") + number
             words = {
                 "backup-0": f"backup-{number}",
                 "backup": "backup" if number < replicas else "other",
-                device["shareID"]: _uid("share", number),
+                device["shareID"]: uid_of("share", number),
                 device["networkData"]["ips"][0]: f"{address}/12",
                 device["networkData"]["hardwareAddress"]: f"02:00:{address.packed.hex(':')}",
             }
-            yield from _copy([*seed["pods"], *seed["claims"]], on_node | words, number)
+            yield from copy([*seed["pods"], *seed["claims"]], on_node | words, number)
 
 
 def running(seed: Seed, nodes: int) -> Iterator[dict]:
@@ -120,12 +121,12 @@ def waiting(seed: Seed, nodes: int, *, count: int, replicas: int | None = None) 
     yield template("lab", "lab", count)
     for number in range(replicas or max(1, nodes // 5)):
         body = pod(f"web-{number}", "lab")
-        name, uid = f"web-{number}-net-x7k2p", _uid("web", number)
+        name, uid = f"web-{number}-net-x7k2p", uid_of("web", number)
         body["metadata"] |= {"uid": uid}
         body["status"] = {"phase": "Pending", "resourceClaimStatuses": [{"name": "net", "resourceClaimName": name}]}
         claim = manifest(DRA, "ResourceClaim", name, spec=devices("lab", count))
         owner = {"apiVersion": "v1", "kind": "Pod", "name": f"web-{number}", "uid": uid, "controller": True}
-        claim["metadata"] |= {"uid": _uid("claim", number), "ownerReferences": [owner]}
+        claim["metadata"] |= {"uid": uid_of("claim", number), "ownerReferences": [owner]}
         yield from (body, claim)
 
 
@@ -183,7 +184,7 @@ def cluster_with_networks(seed: Seed, count: int) -> Iterator[dict]:
     """Yield a dump of five nodes, with Networks that no controller has seen yet."""
     yield from running(seed, 5)
     for number, body in enumerate(networks(count)):
-        body["metadata"] |= {"uid": _uid("lan", number), "generation": 1, "creationTimestamp": "2020-01-01T00:00:00Z"}
+        body["metadata"] |= {"uid": uid_of("lan", number), "generation": 1, "creationTimestamp": "2020-01-01T00:00:00Z"}
         yield body
 
 
@@ -232,7 +233,7 @@ def unknown_keys(count: int) -> list[dict]:
 
 def slices(seed: Seed, nodes: int) -> Iterator[dict]:
     for node in range(nodes):
-        yield from _copy(seed["slices"], {'"sandbox"': f'"node-{node}"', "-sandbox-": f"-node-{node}-"}, node)
+        yield from copy(seed["slices"], {'"sandbox"': f'"node-{node}"', "-sandbox-": f"-node-{node}-"}, node)
 
 
 def device_metadata(count: int) -> list[dict]:

@@ -13,10 +13,12 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from dragoman_testkit.sandbox.apiserver import ApiServer
+from dragoman_testkit.sandbox.apiserver.resources import Resource
 from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS, of_object
 from dragoman_testkit.waiting import until
 from tests.bench import process
 
+_SERVICES = Resource(group="", plural="services", kind="Service", selectors=("spec.type",))
 _TIMEOUT = 600
 _POLL_BYTES = 5000
 """What an idle controller may still receive between two readings, as it polls for kinds that the server lacks."""
@@ -71,10 +73,10 @@ def with_cluster[Result](objects: Iterable[dict], work: Callable[[ApiServer], Re
     """Serve the objects from the embedded API server while ``work`` runs in a thread."""
 
     async def serve() -> Result:
-        async with ApiServer(extra=EXTRA_KINDS) as api:
+        async with ApiServer(extra=(*EXTRA_KINDS, _SERVICES)) as api:
             contents = api.snapshot()
             for body in objects:
-                contents.put(of_object(body), body)
+                contents.put(_SERVICES if body["kind"] == "Service" else of_object(body), body)
             api.restore(contents)
             return await asyncio.to_thread(work, api)
 

@@ -8,7 +8,7 @@ from functools import partial
 from pathlib import Path
 
 from tests.bench import process
-from tests.bench.growth import inputs
+from tests.bench.growth import fixed, inputs
 from tests.bench.growth.programs import Cost, controller, measure, sandbox, with_cluster
 
 type Program = Callable[[Path, Path, Path], Mapping[str, Cost]]
@@ -83,6 +83,23 @@ def agent_with_networks(dragoman, file, output):
     return costs
 
 
+def agent_with_items(dragoman, file, output):
+    """Give a running agent this Network, then one pod after another, and then read the counters of their links."""
+    costs = {}
+    with sandbox(dragoman, output.with_suffix(".log")) as node:
+        node.apply(json.loads(file.read_text()))
+        node.wait_for_networks(1)
+        pods = {"the first pod": "other", "an ordinary pod": "other", "a holder": "app-0", "a standby": "app-0"}
+        before = node.idle_agent()
+        for number, (step, app) in enumerate(pods.items()):
+            node.apply(fixed.member(f"pod-{number}x", app))
+            node.wait_for_pods(number + 1)
+            total = node.idle_agent()
+            costs[step], before = Cost(seconds=total.seconds - before.seconds, megabytes=total.megabytes), total
+        cost = measure([dragoman, "allocations", "--counters"], output, env=node.env)
+        return costs | {"allocations --counters": Cost(seconds=cost.seconds, megabytes=cost.megabytes)}
+
+
 def in_cluster(commands: Sequence[str]) -> Program:
     """Return a program that serves the input from an API server, runs the controller, and then runs these commands.
 
@@ -152,6 +169,7 @@ _OF_THE_NODES = [
     "pools --holders",
     "explain deployment backup",
 ]
+_OF_FIXED = [*_OF_THE_CLUSTER, "explain network lan-0", "explain pod pod-1x"]
 _STUCK = partial(inputs.waiting, count=5)
 _FITTING = partial(inputs.waiting, count=1)
 _CHECK = command("config check FILE")
@@ -183,12 +201,17 @@ ROWS = [
     Row("config check; address pools", _CHECK, _plain(inputs.address_pools), (3, 300)),
     Row("config check; definitions", _CHECK, _plain(inputs.definitions), (3, 300)),
     Row("config check; Networks with a pod each", _CHECK, _plain(inputs.networks_with_pods), (3, 100)),
+    Row("config check; fixed items and Deployments", _CHECK, _plain(fixed.manifests), (3, 25)),
     Row("config check; routes of a claim", _CHECK, _plain(inputs.routes), (2, 25)),
     Row("config check; entries and pools", _CHECK, _plain(inputs.settings), (3, 300), "yaml"),
     Row("config check; unknown keys", command("config check FILE", 1), _plain(inputs.unknown_keys), (3, 1000), "yaml"),
     Row("multus convert; definitions", command("multus convert -f FILE"), _plain(inputs.definitions), (3, 300), "yaml"),
     Row("cluster; nodes", in_cluster(_OF_THE_CLUSTER + _OF_THE_NODES), inputs.running, (5, 50)),
     Row("cluster; Networks", in_cluster(_OF_THE_CLUSTER), inputs.cluster_with_networks, (3, 30)),
+    Row("cluster; fixed items and their pods", in_cluster([*_OF_FIXED, "explain"]), fixed.cluster, (3, 25)),
+    Row(
+        "cluster; standbys and Services", in_cluster([*_OF_FIXED, "explain deployment app-0"]), fixed.standbys, (3, 50)
+    ),
     Row("allocator, decode_list; nodes", library(_DECODE), inputs.slices, (5, 500)),
     Row("allocator, allocate; nodes", library(_ALLOCATE), inputs.slices, (5, 500)),
     Row("metadata, read_file; devices", library(_METADATA), _plain(inputs.device_metadata), (1, 1000)),
@@ -196,4 +219,5 @@ ROWS = [
     Row("agent; devices in one pool", agent, _plain(inputs.settings, pool_each=False), (10, 100), "yaml"),
     Row("agent; devices with a pool each", agent, _plain(inputs.settings), (10, 100), "yaml"),
     Row("agent; Networks", agent_with_networks, _plain(inputs.networks), (3, 20)),
+    Row("agent; fixed items", agent_with_items, lambda _seed, items: [fixed.network(items)], (3, 25)),
 ]
