@@ -8,18 +8,19 @@ No common API shows which node announces an address, and that may change at any 
 """
 
 from collections.abc import Iterator, Sequence
-from ipaddress import IPv4Address, IPv6Address
+from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network
 
 from dragoman_explain._model.pod_network import CLUSTER_LINK, Link
 from dragoman_explain._model.pods import PodDetails
 from dragoman_explain._running.routing import parsed
-from dragoman_hookspecs import Fact, ObjectReader
+from dragoman_hookspecs import Fact, ObjectReader, Route
 from dragoman_kit.commands.kinds import SERVICES
 from dragoman_kit.commands.reader import once_per_reader
 from dragoman_kit.json_access import objects_at, text_at
 from dragoman_kit.wording import some
 
 type _Ip = IPv4Address | IPv6Address
+type _Subnet = IPv4Network | IPv6Network
 
 
 def unreachable(
@@ -35,7 +36,9 @@ def unreachable(
                 yield _note(link, what, node, "its addresses")
             continue
 
-        hidden = [ip for ip in announced if _is_on_link(link, links, ip)]
+        in_effect = (other for other in links if other.keeps_cluster_routes or other.confines_routes)
+        kept = tuple(prefix.network for other in in_effect for prefix in parsed(other.cluster_networks))
+        hidden = _on_link(objects, tuple(link.routes or ()), kept)
         # The cluster's link cannot carry an IP version that the cluster lacks.
         if hidden := [ip for ip in hidden if ip.version in versions]:
             what = "the load balancer " + some([f"{ip} (Service {announced[ip]})" for ip in hidden])
@@ -57,15 +60,18 @@ def _bypasses_parent(link: Link) -> bool:
     return is_stacked and bool(link.routes) and not (link.vrf or link.bond)
 
 
-def _is_on_link(link: Link, links: Sequence[Link], ip: _Ip) -> bool:
+@once_per_reader
+def _on_link(objects: ObjectReader, routes: tuple[Route, ...], kept: tuple[_Subnet, ...]) -> list[_Ip]:
+    """Return the Services' addresses on a link. ``kept`` stay on ``eth0``. The replicas of a workload share this."""
+    return [ip for ip in _load_balancers(objects) or () if _is_on_link(routes, kept, ip)]
+
+
+def _is_on_link(routes: Sequence[Route], kept: Sequence[_Subnet], ip: _Ip) -> bool:
     """Return whether the pod's best route to an address leads directly over the link, and not through a router."""
-    routes = [route for route in link.routes or () if ip in route.network and not route.table]
-    best = max(routes, key=lambda route: route.network.prefixlen, default=None)
+    matching = [route for route in routes if ip in route.network and not route.table]
+    best = max(matching, key=lambda route: route.network.prefixlen, default=None)
     if best is None or best.gateway:
         return False
-
-    in_effect = (other for other in links if other.keeps_cluster_routes or other.confines_routes)
-    kept = (prefix.network for other in in_effect for prefix in parsed(other.cluster_networks))
     return not any(ip in network and network.prefixlen > best.network.prefixlen for network in kept)
 
 
