@@ -9,9 +9,6 @@ from dragoman_testkit.sandbox import kernel
 
 pytestmark = pytest.mark.variation
 
-NEED_NO_SETTINGS = {"metadata", "policy"}
-"""These act on the devices of every manager."""
-
 
 def log_lines(harness):
     return harness.agent.log.read_text().split("\n")[:-1]
@@ -32,7 +29,8 @@ async def test_pods_and_their_link_events_call_no_hook_of_an_unused_plugin(make_
         called.append({entry["plugin"] for entry in entries if entry.get("hook")})
 
     # The scans and sweeps that follow a start, or a timer, do not come with every pod.
-    assert set.intersection(*called) == {"dummy", *NEED_NO_SETTINGS}
+    # The writer metadata acts on the devices of every manager.
+    assert set.intersection(*called) == {"dummy", "metadata"}
 
 
 async def test_an_unused_manager_follows_new_settings_and_frees_its_claim_once_they_are_gone(make_harness):

@@ -183,7 +183,9 @@ def test_a_second_pod_waits_unless_it_is_the_target_of_a_migration(world, first,
     create_claim(world)
     run(world, world.agent("a"), "source", "a", of=first)
     event(world)
-    with pytest.raises(DeviceError, match=r"of IPAMClaim web\.lan may still be in use by an earlier pod on node a"):
+    with pytest.raises(
+        DeviceError, match=r"of IPAMClaim web\.lan (is|may still be) in use by pod shop/source on node a"
+    ):
         run(world, world.agent("b"), "next", "b", of=second)
     assert holders(world) == ["a"]
 
@@ -216,7 +218,7 @@ def test_a_node_that_dies_in_a_migration_holds_the_addresses_until_it_is_out_of_
     {"a": a, "b": b}[dead].call("stop")
     world.api.delete(f"{PODS}/{pod}")
     c, retry = world.agent("c"), request(world, "retry", "c")
-    with pytest.raises(DeviceError, match=f"taint node NAME {OUT_OF_SERVICE}"):
+    with pytest.raises(DeviceError, match=f"may still be in use by pod shop/{pod} on node {dead}, which is gone"):
         c.assign(retry)
     world.edit(f"{NODES}/{dead}", taints=[{"key": OUT_OF_SERVICE}])
     until(lambda: holders(world) == [left], "the controller has released it")
