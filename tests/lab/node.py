@@ -35,7 +35,7 @@ from tests.support.forks import Output
 
 TIMEOUT = 120.0
 """Seconds that a test waits for any one state."""
-_FOLDER = Path("/dev/shm/node")
+_FOLDER = Path("/dev/shm")
 """In memory, and not below /run, which the sandbox hides from its containers."""
 USER = 1000
 """The user and group of ``start_unprivileged_pod``."""
@@ -156,7 +156,8 @@ class Lab(Harness):
         finally:
             # A pool that stayed would refuse the static addresses of later tests.
             pools = ("addresspools", "addressblocks", "addressreservations")
-            for plural in ("resourceclaims", "resourceclaimtemplates", "deviceclasses", *pools, "events"):
+            claims = ("resourceclaims", "resourceclaimtemplates")
+            for plural in (*claims, "deviceclasses", "configfragments", *pools, "events"):
                 for each in self.api.list(plural):
                     self.api.delete(plural, each["metadata"]["name"], each["metadata"].get("namespace", ""))
             self.apply(objects.device_class())
@@ -187,19 +188,31 @@ class Lab(Harness):
 @asynccontextmanager
 async def running_lab() -> AsyncIterator[Lab]:
     """Yield the node with a ready agent that publishes nothing, and the class ``devices`` of all its devices."""
-    timings = Timings(
-        reconcile=0.5, longest_backoff=2, dial=TIMEOUT, get_info=TIMEOUT, notify=TIMEOUT, call=TIMEOUT, wipe=3600
-    )
-    nri = NriOptions(request_timeout=TIMEOUT, registration_timeout=TIMEOUT)
-    pauses, api = Pauses(prepare=2, container=1), ApiServer(extra=POLICY_KINDS)
-    node = SandboxNode(_FOLDER, settings=_SETTINGS, pauses=pauses, timings=timings, nri=nri, api=api)
-    node.agent = LabAgent.of(node)
-    node.runtime.confines = True
-    async with node:
-        lab = Lab(node)
+    async with lab_node("sandbox", ApiServer(extra=POLICY_KINDS)) as lab:
         lab.apply(objects.device_class())
         await lab.agent.start()
         yield lab
+
+
+@asynccontextmanager
+async def lab_node(name: str, api: ApiServer, **settings: Any) -> AsyncIterator[Lab]:
+    """Yield a node whose agent is not started. The node starts and stops the API server."""
+    timings = Timings(
+        reconcile=0.5, longest_backoff=2, dial=TIMEOUT, get_info=TIMEOUT, notify=TIMEOUT, call=TIMEOUT, wipe=3600
+    )
+    node = SandboxNode(
+        _FOLDER / name,
+        name=name,
+        settings=_SETTINGS | settings,
+        pauses=Pauses(prepare=2, container=1),
+        timings=timings,
+        nri=NriOptions(request_timeout=TIMEOUT, registration_timeout=TIMEOUT),
+        api=api,
+    )
+    node.agent = LabAgent.of(node)
+    node.runtime.confines = True
+    async with node:
+        yield Lab(node)
 
 
 async def eventually(condition: Condition, what: str) -> None:

@@ -21,18 +21,25 @@ _RANGES = ["192.0.2.200-192.0.2.250/24", "2001:db8::/64"]
 LAN = {"type": "macvlan", "parent": "data0", "ranges": _RANGES, "fixed": [ITEM]}
 _MACHINE_MAC = "02:00:00:00:00:aa"
 _ARP = 0x0806
-_ANSWER_SECONDS = 0.1
 
 
 class Lan:
     """The Network ``lan`` on the link ``data0``. The tests play the controller."""
 
+    answer_seconds = 0.1
+
     def __init__(self, harness, machine):
         self.harness = harness
         self.machine = machine
-        ip(f"link add data0 up type veth peer name eth0 address {_MACHINE_MAC} netns {machine.netns.path}")
-        self.on_machine("link set lo up", "link set eth0 up", "address add 192.0.2.1/24 dev eth0")
+        self.connect_machine()
+        self.on_machine(
+            "link set lo up", f"link set eth0 address {_MACHINE_MAC} up", "address add 192.0.2.1/24 dev eth0"
+        )
         self.on_machine("address add 2001:db8::1/64 dev eth0 nodad")
+
+    def connect_machine(self):
+        """Give the machine its link ``eth0``."""
+        ip(f"link add data0 up type veth peer name eth0 netns {self.machine.netns.path}")
 
     def on_machine(self, *commands):
         with self.machine.entered():
@@ -106,7 +113,7 @@ class Lan:
         request += bytes(6) + socket.inet_aton(IPV4)
         with self.machine.entered():
             port = socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM, socket.htons(_ARP))
-        macs, deadline = set(), time.monotonic() + _ANSWER_SECONDS
+        macs, deadline = set(), time.monotonic() + self.answer_seconds
         with port:
             port.sendto(request, ("eth0", _ARP, 0, 0, b"\xff" * 6))
             while (left := deadline - time.monotonic()) > 0:
