@@ -32,13 +32,17 @@ def create_environment(release: str, folder: Path) -> str:
 
     Links to those share their bytecode, and need no network, which a session in a user namespace lacks.
     """
-    released = cache.kept(f"release-{release[:7]}", partial(_unpack, release))
     libraries = [each for each in Path(sysconfig.get_path("purelib")).iterdir() if "dragoman" not in each.name]
     venv.create(folder, symlinks=True)
     (packages,) = folder.glob("lib/*/site-packages")
-    for each in (*released.iterdir(), *libraries):
+    for each in (*packages_of(release).iterdir(), *libraries):
         (packages / each.name).symlink_to(each)
     return str(folder / "bin" / "python")
+
+
+def packages_of(release: str) -> Path:
+    """Return a cached folder with the release's installed packages."""
+    return cache.kept(f"release-{release[:7]}", partial(_unpack, release))
 
 
 def check_out(release: str, folder: Path | str) -> None:

@@ -1,14 +1,30 @@
 """Fixtures of the lab. Its tests are collected only by ``python -m tests.lab test``, and run only in the guest."""
 
+import compileall
+
 import pytest
 
 from dragoman_testkit import objects
+from tests.compat.commits import V0_1_9
 from tests.lab import hardware, rdma
 from tests.lab.node import running_lab
 
 
 def pytest_ignore_collect(config):
     return None if config.inipath and config.inipath.name == "lab.ini" else True
+
+
+def pytest_collection_finish(session):
+    """Install and compile 0.1.9 while collecting on the host. That would take minutes in the guest."""
+    needs_release = any("release_0_1_9" in item.fixturenames for item in session.items)
+    if needs_release and not hardware.in_guest():
+        compileall.compile_dir(_released_packages(), quiet=1)
+
+
+def _released_packages():
+    from tests.compat.releases import packages_of  # noqa: PLC0415 - few tests need it, and imports are slow
+
+    return packages_of(V0_1_9)
 
 
 @pytest.hookimpl(wrapper=True)
@@ -49,6 +65,12 @@ def nics():
     """The cards, for a test without the agent. They are reset after the test."""
     yield hardware.NICS
     hardware.reset()
+
+
+@pytest.fixture
+def release_0_1_9():
+    """The variables with which a new interpreter runs 0.1.9. It shares the other libraries' bytecode."""
+    return {"PYTHONPATH": str(_released_packages()), "DRAGOMAN_BLOCKED_PLUGINS": '["dragoman-testkit"]'}
 
 
 @pytest.fixture

@@ -20,10 +20,7 @@ WIRE = "/run/netns/peer", "virt0"
 async def lab(lab):
     await bonded.add_peer(lab)
     await lab.sh("ip -n peer link set virt0 promisc on")
-    yield lab
-    await lab.node.drain()
-    for body in lab.api.list("configfragments"):
-        lab.api.delete("configfragments", body["metadata"]["name"])
+    return lab
 
 
 @pytest.mark.parametrize(

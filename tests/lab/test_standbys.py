@@ -13,9 +13,21 @@ from tests.e2e.network_histories.moves.site import Node
 from tests.e2e.setups.standbys import Lan
 from tests.lab.features import EGRESS_HOOK, needs
 from tests.lab.node import eventually, lab_node
+from tests.lab.sriov import vfs
 from tests.support.iproute import ip
 
 pytestmark = [pytest.mark.extended, needs(EGRESS_HOOK)]
+
+VLAN = 7
+
+
+class HubLan(Lan):
+    """The machine is in a VLAN of the cards' hub."""
+
+    answer_seconds = 0.5
+
+    def connect_machine(self):
+        ip(f"link add link virt0 name eth0 netns {self.machine.netns.path} type vlan id {VLAN}")
 
 
 class TwoNodeLan(Lan):
@@ -100,4 +112,17 @@ async def test_on_ipvlan_a_pod_on_another_node_takes_over(two_nodes, machine):
         return {body["spec"]["nodeName"] for body in lan.harness.slices() if body["spec"].get("devices")}
 
     await lan.harness.until(lambda: offering_nodes() == set(two_nodes), "both nodes offer the Network", 300)
+    await check_rolling_update(lan)
+
+
+async def test_on_a_vlan_a_pod_on_another_parent_takes_over(lab, machine):
+    lan = HubLan(lab, machine)
+    lan.network(failover=False, type="vlan", vlan=VLAN, parent=None, selectors=[{"ifNames": ["virt1", "pf1"]}])
+    await check_rolling_update(lan)
+
+
+async def test_a_pod_on_another_vf_takes_over(lab, machine):
+    await asyncio.to_thread(vfs.create, 2)
+    lan = HubLan(lab, machine)
+    lan.network(failover=False, type="sriov", vlan=VLAN, parent="pf0")
     await check_rolling_update(lan)

@@ -32,10 +32,8 @@ class Lan:
         self.harness = harness
         self.machine = machine
         self.connect_machine()
-        self.on_machine(
-            "link set lo up", f"link set eth0 address {_MACHINE_MAC} up", "address add 192.0.2.1/24 dev eth0"
-        )
-        self.on_machine("address add 2001:db8::1/64 dev eth0 nodad")
+        self.on_machine("link set lo up", f"link set eth0 address {_MACHINE_MAC} up")
+        self.on_machine("address add 192.0.2.1/24 dev eth0", "address add 2001:db8::1/64 dev eth0 nodad")
 
     def connect_machine(self):
         """Give the machine its link ``eth0``."""
@@ -46,7 +44,8 @@ class Lan:
             return ip(*commands)
 
     def network(self, name="lan", *, failover=True, **changes):
-        for body in translate({"metadata": {"name": name}, "spec": LAN | changes}, objects.DRIVER).objects:
+        spec = {key: value for key, value in (LAN | changes).items() if value is not None}
+        for body in translate({"metadata": {"name": name}, "spec": spec}, objects.DRIVER).objects:
             has_record = failover and body["kind"] == "AddressPool"
             self.harness.apply(with_record(body, PoolRecord(failover_seconds=3)) if has_record else body)
 
