@@ -88,11 +88,23 @@ def test_a_link_that_cannot_be_muted_waits_and_is_told_why(world):
         world.agent("b").assign(request)
 
 
+def with_parents_mac(request, parent, **attributes):
+    device = replace(request.allocation.device, depends_on=(parent,), attributes=attributes)
+    return replace(request, takes_mac=False, allocation=replace(request.allocation, device=device))
+
+
+@pytest.mark.parametrize("attributes", [{"vlan": 7}, {"mode": "passthru"}])
+def test_another_link_with_its_parents_mac_stands_by_on_the_holders_node(world, attributes):
+    create(world, item(50))
+    agent = world.agent("a")
+    agent.assign(with_parents_mac(request_of(world, "old", "a", "aaa"), "eth1", **attributes))
+    lease = agent.assign(with_parents_mac(request_of(world, "new", "a", "bbb"), "eth2", **attributes))
+    assert (lease.assigned.role, lease.assigned.mac) == (STANDBY, None)
+
+
 def test_an_ipvlan_parent_has_the_address_only_once(world):
     def assign(agent, name, node, revision):
-        request = request_of(world, name, node, revision)
-        device = replace(request.allocation.device, depends_on=("eth1",))
-        return agent.assign(replace(request, takes_mac=False, allocation=replace(request.allocation, device=device)))
+        return agent.assign(with_parents_mac(request_of(world, name, node, revision), "eth1", mode="l2"))
 
     create(world, item(50))
     a, b = world.agent("a"), world.agent("b")

@@ -19,6 +19,7 @@ from dragoman_hookspecs import AddressRole, AssignAddresses, AssignedAddresses, 
 from dragoman_kit.pools import ipset, kinds
 from dragoman_kit.pools.fixed import Slot
 
+_IPVLAN_MODES = ("l2", "l3", "l3s")
 _SAME_PARENT = "another pod has the address on its link's parent, and ipvlan allows an address only once there"
 _NEW_RANGE = "it also needs an address from a range that was added or changed after that pod started"
 
@@ -53,7 +54,7 @@ class Standbys:
 
     def _check_parent(self, request: AssignAddresses, identity: Identity) -> None:
         """Raise ``AddressUnavailable`` if a link with a role has the addresses on the same parent."""
-        if _shares_parent(request) and self._roles.pods_of(identity.blank.name, except_lease=request.lease.id):
+        if _is_ipvlan(request) and self._roles.pods_of(identity.blank.name, except_lease=request.lease.id):
             raise AddressUnavailable(
                 f"the fixed address {identity.fixed} is in use on this node, and this pod waits for it; "
                 f"it cannot stand by, because {_SAME_PARENT}"
@@ -89,7 +90,7 @@ class Standbys:
             raise busy
         if not (pool.failover_seconds or self._is_rolling_update(stored, holder, pod)):
             raise busy
-        has_same_parent = _shares_parent(request) and holder.node == self._node
+        has_same_parent = _is_ipvlan(request) and holder.node == self._node
         if obstacle := _obstacle(request, identity, pod) or (_SAME_PARENT if has_same_parent else ""):
             raise _with_obstacle(busy, obstacle)
         if stored.is_fresh_copy or not stored.addresses:  # The holder is still starting.
@@ -158,6 +159,6 @@ def _obstacle(request: AssignAddresses, identity: Identity, pod: JsonObject) -> 
     return _standby_rules.parameter_obstacle(has_mac=has_mac, requests_addresses=requests_addresses)
 
 
-def _shares_parent(request: AssignAddresses) -> bool:
-    """Return whether the link has its parent's MAC, so that the parent tells its links apart by their addresses."""
-    return not request.takes_mac and bool(request.allocation.device.depends_on)
+def _is_ipvlan(request: AssignAddresses) -> bool:
+    """Return whether the parent tells its links apart by their addresses. A VLAN link only has its parent's MAC."""
+    return not request.takes_mac and request.allocation.device.attributes.get("mode") in _IPVLAN_MODES
