@@ -26,6 +26,7 @@ from dragoman_addresses.pool._reservations import (
     Owner,
     Reservation,
 )
+from dragoman_addresses.pool._standby_rules import IPVLAN_ON_SAME_NODE
 from dragoman_addresses.pool._workloads import deployment_of
 from dragoman_addresses.pool.blocks import ADDRESS_BLOCKS, network_of, whole_segments
 from dragoman_addresses.spec import Pool, valid_pool
@@ -183,7 +184,7 @@ def _obstacle(request: ExplainSubject, pool: Pool, slot: Slot) -> str:
 
     link = links.get(pool.name, PodLink(pool.name, obstacle="", is_ipvlan=False))
     if link.is_ipvlan and CommandView(request).usage(slot.addresses[0], text_at(pod, "spec", "nodeName")):
-        return "its ipvlan link would have the same parent as that pod's"
+        return IPVLAN_ON_SAME_NODE
     return standby_obstacle(pod, link, items)
 
 

@@ -111,7 +111,7 @@ def test_an_ipvlan_parent_has_the_address_only_once(world):
     assign(a, "old", "a", "aaa")
     assert assign(b, "new", "b", "bbb").assigned.role is STANDBY
     for agent, node in ((a, "a"), (b, "b")):
-        with pytest.raises(DeviceError, match="cannot stand by, because another pod has the address on its link's"):
+        with pytest.raises(DeviceError, match="cannot stand by, because it has an ipvlan link, and another pod"):
             assign(agent, f"further-{node}", node, "bbb")
 
 

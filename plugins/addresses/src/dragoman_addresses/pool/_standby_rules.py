@@ -5,6 +5,7 @@ from dragoman_kit.json_access import object_at, objects_at
 from dragoman_kit.pools.fixed import Slot
 
 SEVERAL_LINKS = "it has fixed addresses on several links"
+IPVLAN_ON_SAME_NODE = "it has an ipvlan link, and another pod on its node has the address"
 _UNMUTING_CAPABILITIES = frozenset({"ALL", "NET_ADMIN"})
 
 

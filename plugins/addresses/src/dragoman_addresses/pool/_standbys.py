@@ -20,7 +20,6 @@ from dragoman_kit.pools import ipset, kinds
 from dragoman_kit.pools.fixed import Slot
 
 _IPVLAN_MODES = ("l2", "l3", "l3s")
-_SAME_PARENT = "another pod has the address on its link's parent, and ipvlan allows an address only once there"
 _NEW_RANGE = "it also needs an address from a range that was added or changed after that pod started"
 
 
@@ -53,11 +52,11 @@ class Standbys:
         return request.pod_uid in self._roles.pods_of(identity.blank.name, except_lease=request.lease.id)
 
     def _check_parent(self, request: AssignAddresses, identity: Identity) -> None:
-        """Raise ``AddressUnavailable`` if a link with a role has the addresses on the same parent."""
+        """Raise ``AddressUnavailable`` if an ipvlan link could get the parent of a link that has the addresses."""
         if _is_ipvlan(request) and self._roles.pods_of(identity.blank.name, except_lease=request.lease.id):
             raise AddressUnavailable(
                 f"the fixed address {identity.fixed} is in use on this node, and this pod waits for it; "
-                f"it cannot stand by, because {_SAME_PARENT}"
+                f"it cannot stand by, because {_standby_rules.IPVLAN_ON_SAME_NODE}"
             )
 
     def _with_role(
@@ -90,9 +89,10 @@ class Standbys:
             raise busy
         if not (pool.failover_seconds or self._is_rolling_update(stored, holder, pod)):
             raise busy
-        has_same_parent = _is_ipvlan(request) and holder.node == self._node
-        if obstacle := _obstacle(request, identity, pod) or (_SAME_PARENT if has_same_parent else ""):
+        if obstacle := _obstacle(request, identity, pod):
             raise _with_obstacle(busy, obstacle)
+        if _is_ipvlan(request) and holder.node == self._node:
+            raise _with_obstacle(busy, _standby_rules.IPVLAN_ON_SAME_NODE)
         if stored.is_fresh_copy or not stored.addresses:  # The holder is still starting.
             raise busy
         if (addresses := _addresses(slot, stored, pool)) is None:
