@@ -89,10 +89,8 @@ class Standbys:
             raise busy
         if not (pool.failover_seconds or self._is_rolling_update(stored, holder, pod)):
             raise busy
-        if obstacle := _obstacle(request, identity, pod):
+        if obstacle := _obstacle(request, identity, pod) or self._ipvlan_obstacle(request, holder):
             raise _with_obstacle(busy, obstacle)
-        if _is_ipvlan(request) and holder.node == self._node:
-            raise _with_obstacle(busy, _standby_rules.IPVLAN_ON_SAME_NODE)
         if stored.is_fresh_copy or not stored.addresses:  # The holder is still starting.
             raise busy
         if (addresses := _addresses(slot, stored, pool)) is None:
@@ -119,6 +117,9 @@ class Standbys:
             self._check_parent(request, identity)
             self._roles.add(request.lease.id, answer, request.pod_uid)
         return answer
+
+    def _ipvlan_obstacle(self, request: AssignAddresses, holder: Holder) -> str:
+        return _standby_rules.IPVLAN_ON_SAME_NODE if _is_ipvlan(request) and holder.node == self._node else ""
 
     def _is_rolling_update(self, stored: Reservation, holder: Holder, pod: JsonObject) -> bool:
         old = find_holder_pod(self._cluster, stored.namespace, holder)
