@@ -19,7 +19,7 @@ from tests.e2e.network_histories.moves.history import History
 from tests.e2e.network_histories.moves.service import Service
 from tests.e2e.network_histories.moves.site import Site
 
-pytestmark = [pytest.mark.nftables, pytest.mark.variation]
+pytestmark = [pytest.mark.nftables, pytest.mark.variation, pytest.mark.extended]
 
 SEEDS = range(*map(int, os.environ.get("DRAGOMAN_MOVE_SEEDS", "0:6").split(":")))
 _PER_SITE = 20

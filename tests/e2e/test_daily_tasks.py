@@ -13,7 +13,7 @@ from tests.docs import daily_tasks, tutorial
 from tests.e2e.setups.networks import ip, network, pod
 from tests.e2e.setups.terminal import terminal
 
-pytestmark = [pytest.mark.kernel, pytest.mark.variation]
+pytestmark = [pytest.mark.kernel, pytest.mark.variation, pytest.mark.extended]
 
 
 def test_the_commands_of_the_page_show_the_pods_link_and_the_log_outlasts_the_pod():

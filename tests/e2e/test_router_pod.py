@@ -161,6 +161,7 @@ async def test_a_checked_router_forwards_between_its_links_and_not_into_the_clus
         assert heard_until(port, routed) == set(routed)
 
 
+@pytest.mark.extended
 async def test_a_router_without_the_clusters_routes_forwards_nothing_there_either(make_harness, sides):
     left, right = sides
     networks = (
@@ -172,6 +173,7 @@ async def test_a_router_without_the_clusters_routes_forwards_nothing_there_eithe
     assert reaches_over_eth0(left) == set(OUTSIDE)
 
 
+@pytest.mark.extended
 async def test_a_router_that_may_configure_its_network_still_forwards_into_the_cluster(make_harness, sides):
     left, right = sides
     networks, security = (*left.network(), *right.network()), {"capabilities": {"add": ["NET_ADMIN"]}}
@@ -180,6 +182,7 @@ async def test_a_router_that_may_configure_its_network_still_forwards_into_the_c
 
 
 @pytest.mark.nftables
+@pytest.mark.extended
 async def test_the_parameter_forwarding_neither_closes_the_cluster_nor_widens_the_source_check(make_harness, sides):
     left, right = sides
     keys = {"is_fixed": False, "parameters": SOURCE_CHECK | {"forwarding": True}}
