@@ -103,6 +103,7 @@ class Survey:
         self._members: dict[str, set[str]] = {}
         """The names of the replicas, by namespace."""
         self._by_name = cache(self._optional_objects)
+        self._links_in = cache(self._read_links)
         self._supply_on = cache(self._read_supply)
         self._nodes_for = cache(self._selected_nodes)
         self._allowed_nodes: dict[tuple[str, frozenset[str]], list[str]] = {}
@@ -217,9 +218,11 @@ class Survey:
         return sorted(nodes, key=lambda node: zlib.crc32(node["metadata"]["name"].encode()))
 
     def _links_of(self, pods: Collection[str]) -> list[PodLink]:
-        namespaces = {pod.partition("/")[0] for pod in pods}
-        claims = (claim for claim in self._claims if claim["metadata"]["namespace"] in namespaces)
-        return [link for link in self._links(claims) if link.pod in pods]
+        namespaces = frozenset(pod.partition("/")[0] for pod in pods)
+        return [link for link in self._links_in(namespaces) if link.pod in pods]
+
+    def _read_links(self, namespaces: frozenset[str]) -> list[PodLink]:
+        return self._links(claim for claim in self._claims if claim["metadata"]["namespace"] in namespaces)
 
     def _parent(self, link: PodLink) -> str:
         """Return the parent that the link's Network names today for all nodes, or ""."""
