@@ -62,7 +62,7 @@ def classes_with_record(lab):
 
 
 @asynccontextmanager
-async def until_done(starting):
+async def running_process(starting):
     """Run a process for the duration of the block."""
     process = await starting
     try:
@@ -78,7 +78,7 @@ async def start_0_1_9(lab, environ):
     agent = lab.another_agent("released", podUid=str(uuid.uuid4()), limits=limits)
     agent.forked, agent.environ = False, environ
     settings, log = lab.node.folder / "released.yaml", lab.node.folder / "controller.log"
-    async with until_done(agent_process.spawn(sys.executable, settings, CONTROLLER, log, environ)):
+    async with running_process(agent_process.spawn(sys.executable, settings, CONTROLLER, log, environ)):
         await agent.start(START_TIMEOUT)
         await lab.until(lambda: are_ready(lab), "the Networks are ready", START_TIMEOUT)
     assert {each["version"] for each in await agent.ask("plugins") if each["name"] in VLANS} == {"0.1.9"}
@@ -98,7 +98,7 @@ async def test_a_running_pod_keeps_its_links_in_the_upgrade_and_gets_them_back_a
     assert classes_with_record(lab) == set()
 
     settings, log = lab.node.settings_file, lab.node.folder / "controller.log"
-    async with until_done(forks.spawn_daemon(sys.executable, settings, CONTROLLER, log, {})):
+    async with running_process(forks.spawn_daemon(sys.executable, settings, CONTROLLER, log, {})):
         await lab.until(lambda: classes_with_record(lab) == set(VLANS), "the new controller has written the classes")
         await lab.agent.start()
         assert await old_agent.terminate(TIMEOUT) == 0

@@ -38,7 +38,7 @@ class Standbys:
         self, request: AssignAddresses, identity: Identity, pool: Pool, choices: Choices
     ) -> AssignedAddresses:
         """Make a lease the holder of its fixed addresses, or else a standby. Raises like ``StableAddresses.assign``."""
-        self._check_parent(request, identity)
+        self._check_ipvlan(request, identity)
         try:
             held = self._stable.assign(request, identity, pool, choices)
         except AddressUnavailable as busy:
@@ -51,8 +51,8 @@ class Standbys:
         """Return whether another link of the pod has a role for these fixed addresses."""
         return request.pod_uid in self._roles.pods_of(identity.blank.name, except_lease=request.lease.id)
 
-    def _check_parent(self, request: AssignAddresses, identity: Identity) -> None:
-        """Raise ``AddressUnavailable`` if an ipvlan link could get the parent of a link that has the addresses."""
+    def _check_ipvlan(self, request: AssignAddresses, identity: Identity) -> None:
+        """Raise ``AddressUnavailable`` for an ipvlan link whose addresses another link on this node has."""
         if _is_ipvlan(request) and self._roles.pods_of(identity.blank.name, except_lease=request.lease.id):
             raise AddressUnavailable(
                 f"the fixed address {identity.fixed} is in use on this node, and this pod waits for it; "
@@ -114,7 +114,7 @@ class Standbys:
         with self._lock:  # Another claim may have come first.
             if self.is_further_link(request, identity):
                 raise busy
-            self._check_parent(request, identity)
+            self._check_ipvlan(request, identity)
             self._roles.add(request.lease.id, answer, request.pod_uid)
         return answer
 
