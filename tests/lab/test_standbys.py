@@ -8,7 +8,6 @@ import pytest
 
 from dragoman_testkit import netns
 from dragoman_testkit.sandbox.apiserver import ApiServer
-from dragoman_testkit.sandbox.pods._worker import PodWorker
 from tests.e2e.network_histories.moves.site import Node
 from tests.e2e.setups.standbys import Lan
 from tests.lab.features import EGRESS_HOOK, needs
@@ -51,7 +50,7 @@ class TwoNodeLan(Lan):
         """Bind the pod at once, since both nodes would try to run an unbound one."""
         super().create(name, **details)
         pod = self.harness.api.get("pods", name, "default")
-        assert PodWorker(pod, self._nodes[name].harness.node.pods.components)._try_to_schedule()
+        assert self._nodes[name].harness.node.pods.bind(pod)
 
     def mac(self, name):
         return self._nodes[name].harness.pod_links(name)["lan"].mac

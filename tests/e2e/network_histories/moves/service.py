@@ -13,7 +13,6 @@ from dragoman_kit import netns
 from dragoman_kit.claims import StatusData
 from dragoman_kit.pools import ipset
 from dragoman_testkit import objects
-from dragoman_testkit.sandbox.pods._worker import PodWorker
 from dragoman_testkit.waiting import eventually
 from tests.e2e.network_histories.moves.site import Node
 from tests.e2e.setups.networks import LIMIT, network
@@ -174,7 +173,7 @@ class Service:
         if not self._api.stored("deviceclasses", field_selector=f"metadata.name={self.name}"):
             return None
         pod = self._api.create(body)
-        if PodWorker(pod, node.harness.node.pods.components)._try_to_schedule():
+        if node.harness.node.pods.bind(pod):
             return pod["metadata"]
         self._api.delete("pods", pod["metadata"]["name"], "default")
         return None

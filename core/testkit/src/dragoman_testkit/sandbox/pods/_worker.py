@@ -129,11 +129,11 @@ class PodWorker:
         api = self._node.api
         while True:
             # A pod's removal wakes this task before ``run`` cancels it, and another pod may have the name by then.
-            if self._status.exists(self.pod) and (spec := self._try_to_schedule()):
+            if self._status.exists(self.pod) and (spec := self.try_to_schedule()):
                 return spec
             await api.changed(api.version)
 
-    def _try_to_schedule(self) -> PodSpec | None:
+    def try_to_schedule(self) -> PodSpec | None:
         """Schedule the pod, or report why that is not possible now and return None."""
         try:
             claims = self._claims.resolve(self.pod)
