@@ -29,7 +29,7 @@ BUGS = {
     # An agent that restarts beside running pods returns their blocks. A duplicate follows only by chance.
     "forget-addresses": Bug(
         "plugins/addresses/src/dragoman_addresses",
-        "pool/provider.py",
+        "pool/_session.py",
         "for lease in known.leases if lease.assigned",
         "for lease in ()",
         {"address outside its block", "address held twice"},

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from dragoman_addresses._pod import Pod
 from dragoman_addresses.controller._failover.pods import PodState
 from dragoman_addresses.controller._failover.rules import Cause, FailureTimer, HolderState, Standby, choose
 from dragoman_addresses.controller._link_roles import FixedLink
@@ -112,4 +113,5 @@ def test_the_successor_is_the_best_standby_that_can_serve(state, standbys, expec
 )
 def test_a_pod_is_ready_only_if_it_is_the_same_one_and_is_not_ending(metadata, status, expected):
     ready = {"conditions": [{"type": "Ready", "status": "True"}]}
-    assert PodState.of({"metadata": {"uid": "p"} | metadata, "status": ready | status}, "p") == expected
+    pod = Pod.of({"metadata": {"uid": "p"} | metadata, "status": ready | status})
+    assert PodState.of(pod, "p") == expected

@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 
+from dragoman_addresses._pod import Pod
 from dragoman_addresses.pool import _standby_rules
 from dragoman_hookspecs import JsonObject, ObjectReader, values
 from dragoman_kit.commands import kinds
@@ -45,7 +46,7 @@ class Sources:
             namespace = text_at(body, "metadata", "namespace") if kind == kinds.CLAIM_TEMPLATES.kind else ""
             self._specs[kind, namespace, text_at(body, "metadata", "name")] = object_at(body, "spec")
 
-    def links(self, pod: JsonObject, namespace: str) -> dict[str, PodLink]:
+    def links(self, pod: Pod, namespace: str) -> dict[str, PodLink]:
         """Return the first link from each pool that a pod uses through its limits and templates, by the pool's name."""
         links: dict[str, PodLink] = {}
         for link in (*self._of_limits(pod), *self._of_templates(pod, namespace)):
@@ -53,15 +54,15 @@ class Sources:
                 links.setdefault(link.pool, link)
         return links
 
-    def _of_limits(self, pod: JsonObject) -> Iterator[PodLink]:
-        containers = (each for key in ("initContainers", "containers") for each in objects_at(pod, "spec", key))
-        resources = (object_at(each, "resources", key) for each in containers for key in ("requests", "limits"))
-        asked = (str(name) for amounts in resources for name, amount in amounts.items() if str(amount) != "0")
-        return (self._link(name.removeprefix(_LIMIT_PREFIX)) for name in asked if name.startswith(_LIMIT_PREFIX))
+    def _of_limits(self, pod: Pod) -> Iterator[PodLink]:
+        for container in pod.containers:
+            for resource in container.resources:
+                if resource.startswith(_LIMIT_PREFIX):
+                    yield self._link(resource.removeprefix(_LIMIT_PREFIX))
 
-    def _of_templates(self, pod: JsonObject, namespace: str) -> Iterator[PodLink]:
-        for claim in objects_at(pod, "spec", "resourceClaims"):
-            key = kinds.CLAIM_TEMPLATES.kind, namespace, text_at(claim, "resourceClaimTemplateName")
+    def _of_templates(self, pod: Pod, namespace: str) -> Iterator[PodLink]:
+        for claim in pod.claims:
+            key = kinds.CLAIM_TEMPLATES.kind, namespace, claim.template_name
             devices = object_at(self._specs.get(key), "spec", "devices")
             for request in objects_at(devices, "requests"):
                 config = [
@@ -101,7 +102,7 @@ def read_sources(objects: ObjectReader, namespace: str) -> Sources:
     return sources
 
 
-def standby_obstacle(pod: JsonObject, link: PodLink, items: Mapping[str, FixedItem]) -> str:
+def standby_obstacle(pod: Pod, link: PodLink, items: Mapping[str, FixedItem]) -> str:
     """Return why a pod cannot stand by on a link with one pod's fixed addresses on any node, or "".
 
     ``items`` has the item that the pod matches in each of its pools.

@@ -8,15 +8,15 @@ A ``request`` is the question to answer. Its ``subject`` is the waiting pod, ``c
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from dragoman_addresses._lookups import node_states, readable_scope, usages_in
+from dragoman_addresses._pod import Pod
 from dragoman_addresses._pod_links import PodLink, read_sources, standby_obstacle
 from dragoman_addresses.claims import Usage, named_pools
 from dragoman_addresses.pool import _fixed, _jobs
-from dragoman_addresses.pool._diagnosis import Diagnosis, Wait, WaitState
+from dragoman_addresses.pool._diagnosis import UNKNOWN_POD, Diagnosis, Wait, WaitState
 from dragoman_addresses.pool._identity import machine_instance
-from dragoman_addresses.pool._pods import has_ended
 from dragoman_addresses.pool._reservations import (
     ADDRESS_RESERVATIONS,
     DAEMON_SET,
@@ -44,6 +44,8 @@ class CommandView:
     """A ``View`` of the objects that the command's user may list."""
 
     request: ExplainSubject
+    own_node: str
+    """The node of the waiting pod."""
 
     def of_slots(self, pool: Pool, namespace: str, slots: Sequence[Slot]) -> dict[Slot, Reservation]:
         return _fixed.by_slot(self.reservation, self.request.driver, pool, namespace, slots)
@@ -64,13 +66,16 @@ class CommandView:
     def node(self, name: str) -> NodeState | None:
         nodes = node_states(self.request.objects)
         # A dump may have only some nodes. One that lacks the pod's own node proves no deletion.
-        is_complete = text_at(self.request.subject, "spec", "nodeName") in nodes
+        is_complete = self.own_node in nodes
         return nodes.get(name, None if is_complete else NodeState(name=name))
 
-    def pod(self, namespace: str, name: str) -> JsonObject | None:
-        if not (pods := _pods_by_name(self.request.objects, namespace)):
-            return {}
-        return None if name not in pods or has_ended(pods[name]) else pods[name]
+    def pod(self, namespace: str, name: str) -> Pod | None:
+        if not (bodies := _pods_by_name(self.request.objects, namespace)):
+            return UNKNOWN_POD
+        if name not in bodies:
+            return None
+        pod = Pod.of(bodies[name])
+        return None if pod.has_ended else pod
 
     def may_name(self, _namespace: str, /) -> bool:
         return True
@@ -116,9 +121,9 @@ def _pool(objects: ObjectReader, name: str) -> Pool | None:
     return valid_pool(_pool_bodies(objects).get(name))
 
 
-def diagnosis(request: ExplainSubject) -> Diagnosis:
-    """Return the diagnosis of the subject."""
-    return Diagnosis(CommandView(request), request.subject)
+def diagnosis(request: ExplainSubject, pod: Pod) -> Diagnosis:
+    """Return the diagnosis of a pod."""
+    return Diagnosis(CommandView(request, pod.node), pod)
 
 
 def awaited(request: ExplainSubject, parameters: JsonObject) -> Wait | None:
@@ -130,25 +135,25 @@ def awaited(request: ExplainSubject, parameters: JsonObject) -> Wait | None:
         return None
     if not (pool.fixed or pool.stable or _is_exhausted(request, pool) or _needs_certain_address(request, parameters)):
         return None
-    request = replace(request, subject=_whole_pod(request))
+    waits = _waits(request, _whole_pod(request), parameters, pool)
     # Nodes return their unused addresses on request, so a block alone is no cause.
-    causes = (wait for wait in _waits(request, parameters, pool) if wait and wait.state is not WaitState.IN_BLOCK)
+    causes = (wait for wait in waits if wait and wait.state is not WaitState.IN_BLOCK)
     return next(causes, None)
 
 
 def _needs_certain_address(request: ExplainSubject, parameters: JsonObject) -> bool:
     is_in_parameters = parameters.get("requestedAddresses") or parameters.get("ipamClaim")
-    return bool(is_in_parameters or machine_instance(request.subject))
+    return bool(is_in_parameters or machine_instance(Pod.of(request.subject)))
 
 
-def _waits(request: ExplainSubject, parameters: JsonObject, pool: Pool) -> Iterator[Wait | None]:
-    of_pod = diagnosis(request)
+def _waits(request: ExplainSubject, pod: Pod, parameters: JsonObject, pool: Pool) -> Iterator[Wait | None]:
+    of_pod = diagnosis(request, pod)
     requested = {ipset.number(text, pool.network): text for text in parameters.get("requestedAddresses") or ()}
-    if not requested and (slots := _awaited_slots(request, pool)):
-        yield _of_fixed(request, pool, slots)
+    if not requested and (slots := _awaited_slots(request, pod, pool)):
+        yield _of_fixed(request, pod, pool, slots)
         return
 
-    own = list(_reservations(request, parameters, pool))
+    own = list(_reservations(request, pod, parameters, pool))
     for reservation in own:
         wait = of_pod.of_stable(reservation)
         # The target of a migration shares the addresses of its source.
@@ -162,45 +167,44 @@ def _waits(request: ExplainSubject, parameters: JsonObject, pool: Pool) -> Itera
             yield of_pod.of_node(node, f"part of {pool.title}, which is full", block)
 
 
-def _of_fixed(request: ExplainSubject, pool: Pool, slots: Sequence[Slot]) -> Wait | None:
-    obstacle = _obstacle(request, pool, slots[0]) if len(slots) == 1 else ""
-    wait = diagnosis(request).of_fixed(pool, slots, obstacle)
+def _of_fixed(request: ExplainSubject, pod: Pod, pool: Pool, slots: Sequence[Slot]) -> Wait | None:
+    obstacle = _obstacle(request, pod, pool, slots[0]) if len(slots) == 1 else ""
+    wait = diagnosis(request, pod).of_fixed(pool, slots, obstacle)
     if wait is None or wait.state < WaitState.IN_USE:
         return wait
-    item = _fixed.item_of(pool, request.subject)
-    is_update = wait.state is WaitState.OLD_POD and deployment_of(request.subject)
+    item = _fixed.item_of(pool, pod)
+    is_update = wait.state is WaitState.OLD_POD and deployment_of(pod)
     if item and item.allows_standby and not obstacle and (pool.failover_seconds or is_update):
         return None  # It waits for something else, or its node says why it cannot stand by.
     return wait
 
 
-def _obstacle(request: ExplainSubject, pool: Pool, slot: Slot) -> str:
-    """Return why the subject cannot stand by for the holder, as far as its manifests show, or ""."""
-    pod, namespace = request.subject, request.subject["metadata"]["namespace"]
-    links = read_sources(request.objects, namespace).links(pod, namespace)
+def _obstacle(request: ExplainSubject, pod: Pod, pool: Pool, slot: Slot) -> str:
+    """Return why the pod cannot stand by for the holder, as far as its manifests show, or ""."""
+    links = read_sources(request.objects, pod.namespace).links(pod, pod.namespace)
     names = {pool.name, *links, *(name for claim in request.claims for name in named_pools(claim))}
     pools = filter(None, (_pool(request.objects, name) for name in names))
     items = {each.name: item for each in pools if (item := _fixed.item_of(each, pod))}
 
     link = links.get(pool.name, PodLink(pool.name, obstacle="", is_ipvlan=False))
-    if link.is_ipvlan and CommandView(request).usage(slot.addresses[0], text_at(pod, "spec", "nodeName")):
+    if link.is_ipvlan and CommandView(request, pod.node).usage(slot.addresses[0], pod.node):
         return IPVLAN_ON_SAME_NODE
     return standby_obstacle(pod, link, items)
 
 
-def _awaited_slots(request: ExplainSubject, pool: Pool) -> Sequence[Slot]:
-    """Return the fixed addresses that the subject needs. A Job from which they are kept uses the ranges."""
-    pod = request.subject
+def _awaited_slots(request: ExplainSubject, pod: Pod, pool: Pool) -> Sequence[Slot]:
+    """Return the fixed addresses that the pod needs. A Job from which they are kept uses the ranges."""
     stored = _reservations_by_name(request.objects).values() if _jobs.may_use_ranges(pool, pod) else ()
     return () if _jobs.kept_for(pool, pod, stored) else _fixed.slots_of(pool, pod)
 
 
-def _whole_pod(request: ExplainSubject) -> JsonObject:
+def _whole_pod(request: ExplainSubject) -> Pod:
     """Return the subject with its labels and owners. For ``dragoman status``, it has only its name."""
-    metadata = request.subject["metadata"]
+    pod = Pod.of(request.subject)
     if "spec" in request.subject:
-        return request.subject
-    return _pods_by_name(request.objects, metadata["namespace"]).get(metadata["name"], request.subject)
+        return pod
+    body = _pods_by_name(request.objects, pod.namespace).get(pod.name)
+    return Pod.of(body) if body else pod
 
 
 def _is_exhausted(request: ExplainSubject, pool: Pool) -> bool:
@@ -213,29 +217,29 @@ def _is_exhausted(request: ExplainSubject, pool: Pool) -> bool:
     return status.get("free") == 0 or status.get("unclaimed") == 0
 
 
-def _reservations(request: ExplainSubject, parameters: JsonObject, pool: Pool) -> Iterator[Reservation]:
+def _reservations(request: ExplainSubject, pod: Pod, parameters: JsonObject, pool: Pool) -> Iterator[Reservation]:
     """Yield the reservations in this pool that belong to the explained pod."""
     ipam_claim = text_at(parameters, "ipamClaim", "name")
-    may_have_reservation = bool(ipam_claim or pool.stable or machine_instance(request.subject))
+    may_have_reservation = bool(ipam_claim or pool.stable or machine_instance(pod))
     if not may_have_reservation:
         return
-    place = pool.name, request.subject["metadata"]["namespace"]
+    place = pool.name, pod.namespace
     for reservation in _reservations_by_name(request.objects).values():
         is_candidate = (reservation.pool, reservation.namespace) == place
-        if is_candidate and _belongs_to_subject(reservation.owner, request, ipam_claim):
+        if is_candidate and _is_own(reservation.owner, pod, request.claims, ipam_claim):
             yield reservation
 
 
-def _belongs_to_subject(owner: Owner, request: ExplainSubject, ipam_claim: str) -> bool:
+def _is_own(owner: Owner, pod: Pod, claims: Sequence[JsonObject], ipam_claim: str) -> bool:
     if owner.kind == MACHINE_INSTANCE:
-        return owner == machine_instance(request.subject)
+        return owner == machine_instance(pod)
     if owner.kind == IPAM_CLAIM:
         return owner.name == ipam_claim
     if owner.kind in (DAEMON_SET, FIXED):  # No other node has a DaemonSet's address, and fixed ones are found by slot.
         return False
-    # Only a StatefulSet's pod has an ordinal. The remaining kind of owner is a claim.
-    candidates = request.claims if owner.ordinal is None else [request.subject]
-    return any(body["metadata"]["name"] == owner.instance for body in candidates)
+    if owner.ordinal is not None:  # Only a StatefulSet's pod has an ordinal.
+        return owner.instance == pod.name
+    return any(claim["metadata"]["name"] == owner.instance for claim in claims)
 
 
 def _nodes_with(objects: ObjectReader, pool: Pool) -> Iterator[tuple[str, JsonObject | None]]:

@@ -2,6 +2,7 @@
 
 import pytest
 
+from dragoman_addresses._pod import Pod
 from dragoman_addresses.pool._matching import LAST_USE
 from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
 from dragoman_addresses.pool._workloads import Workload, workload_of
@@ -36,7 +37,7 @@ def has_record(world):
     ],
 )
 def test_a_restored_pod_belongs_to_its_workload_and_a_copy_does_not(name, labels, expected):
-    assert workload_of({"metadata": {"name": name, "labels": labels}}) == expected
+    assert workload_of(Pod(name=name, labels=labels)) == expected
 
 
 @pytest.mark.parametrize(("name", "owner"), [("hub-a", REPLICA_SET), ("db-0", OWNER)])

@@ -50,10 +50,10 @@ def test_a_pod_is_read_again_for_the_next_prepare_and_for_a_new_pod_of_that_name
     now = 0
     pods = StartingPods(world.api, lambda: now)
     (first,) = world.schedule("web", "a")
-    assert pods.find(first)["metadata"]["uid"] == first.pod_uid
+    assert pods.find(first).uid == first.pod_uid
 
     (second,) = world.schedule("web", "a")
-    assert pods.find(second)["metadata"]["uid"] == second.pod_uid
+    assert pods.find(second).uid == second.pod_uid
 
     world.api.delete(f"{PODS}/web")
     now = 60

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from dragoman_addresses._pod import Pod
 from dragoman_addresses.pool._identity import stateful_set_member
 from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation, new_reservation
 from dragoman_addresses.spec import BLOCKS, POOLS
@@ -88,7 +89,7 @@ def test_without_a_reservation_the_new_address_survives_the_adoption(world):
     ],
 )
 def test_other_pods_do_not_count_as_members(metadata):
-    assert stateful_set_member({"metadata": metadata}) is None
+    assert stateful_set_member(Pod.of({"metadata": metadata})) is None
 
 
 @pytest.mark.variation

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Final
 
 from dragoman_addresses._fixed_commands import notes
+from dragoman_addresses._pod import Pod
 from dragoman_addresses._pod_links import KINDS, PodLink, Sources, standby_obstacle
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import ConfigWarning, Fault, JsonObject, RegisterChecks
@@ -45,14 +46,15 @@ def stalls(workload: JsonObject, sources: Sources, pools: Mapping[str, Pool]) ->
     if not pools or workload.get("kind") not in _LONG_RUNNING or object_at(workload, "metadata").get("ownerReferences"):
         return
     for template in pod_templates(workload):
-        links = sources.links(template.body, text_at(workload, "metadata", "namespace"))
+        pod = Pod.of(template.body)
+        links = sources.links(pod, text_at(workload, "metadata", "namespace"))
         matches = {name: _item_of(workload, template, pools[name]) for name in sorted(links.keys() & pools.keys())}
         items = {name: item for name, item in matches.items() if item}
         for name, item in items.items():
             if item.spec.stateful_set:
                 yield from _skipped_slots(workload, template, item, pools[name])
                 continue
-            obstacle = standby_obstacle(template.body, links[name], items) if len(item.slots) == 1 else ""
+            obstacle = standby_obstacle(pod, links[name], items) if len(item.slots) == 1 else ""
             if item.allows_standby and not obstacle and _may_stand_by(template, pools[name]):
                 yield from _shared_parent(template, item, links[name])
             else:

@@ -7,12 +7,12 @@ from collections.abc import Iterator, Sequence
 
 from dragoman_addresses import _waiting_pods
 from dragoman_addresses._lookups import down_nodes, usages_in
+from dragoman_addresses._pod import Pod
 from dragoman_addresses.claims import Usage, named_pools, usages
 from dragoman_addresses.controller import _missed_addresses
 from dragoman_addresses.pool import _jobs
 from dragoman_addresses.pool._diagnosis import WaitState
 from dragoman_addresses.pool._fixed import slots_of
-from dragoman_addresses.pool._pods import ready_status
 from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, Reservation
 from dragoman_addresses.spec import Pool, valid_pool
 from dragoman_hookspecs import AddressRole, Cause, ExplainSubject, Fact, ObjectReader
@@ -29,16 +29,17 @@ def explain(request: ExplainSubject) -> Iterator[Cause | Fact]:
     if request.subject["kind"] != "Pod" or not names:
         return
 
+    pod = Pod.of(request.subject)
     own = [usage for claim in request.claims for usage in usages(claim)]
     pools = _pools_with_fixed(request.nearby)
     for name in sorted(names & pools.keys()):
         pool = pools[name]
         assigned = [usage for usage in own if usage.pool == pool.name]
-        if why := _why_ordinary(request, pool, assigned):
+        if why := _why_ordinary(request, pod, pool, assigned):
             yield Fact(text=f"it gets an ordinary address of {pool.object_title}, because {why}")
         elif assigned:
-            yield from _explain_role(request, pool, assigned)
-            yield from _explain_addresses(request, pool, assigned)
+            yield from _explain_role(request, pod, pool, assigned)
+            yield from _explain_addresses(request, pod, pool, assigned)
 
 
 @once_per_reader
@@ -47,22 +48,22 @@ def _pools_with_fixed(objects: ObjectReader) -> dict[str, Pool]:
     return {pool.name: pool for pool in map(valid_pool, bodies) if pool}
 
 
-def _why_ordinary(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]) -> str:
+def _why_ordinary(request: ExplainSubject, pod: Pod, pool: Pool, assigned: Sequence[Usage]) -> str:
     """Return why a Job's or an ownerless pod is not to have the address of the item that matches it, or ""."""
     has_fixed = any(usage.address in pool.fixed_addresses for usage in assigned)
-    if has_fixed or not _jobs.may_use_ranges(pool, request.subject):
+    if has_fixed or not _jobs.may_use_ranges(pool, pod):
         return ""
     if (bodies := request.objects.list(ADDRESS_RESERVATIONS)) is not None:
         reservations = list(map(Reservation, bodies))
-        if kept := _jobs.kept_for(pool, request.subject, reservations):
+        if kept := _jobs.kept_for(pool, pod, reservations):
             return str(kept)
-        was_kept = assigned and _missed_addresses.was_kept(pool, request.subject, reservations)
+        was_kept = assigned and _missed_addresses.was_kept(pool, pod, reservations)
         return "the fixed one was kept for a workload when this pod started" if was_kept else ""
     # A tenant may not list the reservations.
     return "the fixed one is newer than this pod, or is kept for a workload that has had it last" if assigned else ""
 
 
-def _explain_role(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]) -> Iterator[Cause | Fact]:
+def _explain_role(request: ExplainSubject, pod: Pod, pool: Pool, assigned: Sequence[Usage]) -> Iterator[Cause | Fact]:
     """Yield why a pod's link is muted, or who stands by for its addresses. Such pods are all in one namespace."""
     own = assigned[0]
     if request.stuck or not (own.role or own.address in pool.fixed_addresses):
@@ -79,14 +80,16 @@ def _explain_role(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]
             advice="it answers again once it has carrier, and the API server or its probe shows that no other pod does",
         )
     elif own.standby:
-        yield _standby(request, pool, own, addresses, others)
+        yield _standby(request, pod, pool, own, addresses, others)
     elif standbys := sorted(f"{usage.pod} on node {usage.node}" for usage in others if usage.standby):
         yield Fact(text=f"it answers for {addresses}; on standby: {some(standbys)}", interface=own.interface)
     elif own.role and pool.failover_seconds:
         yield Fact(text=f"it answers for {addresses}; no pod is on standby", interface=own.interface)
 
 
-def _standby(request: ExplainSubject, pool: Pool, own: Usage, addresses: str, others: Sequence[Usage]) -> Cause:
+def _standby(
+    request: ExplainSubject, pod: Pod, pool: Pool, own: Usage, addresses: str, others: Sequence[Usage]
+) -> Cause:
     down = down_nodes(request.nearby)
     answering = (usage for usage in others if usage.live)
     holder = min(answering, key=lambda usage: bool(down(usage.node)), default=None)
@@ -96,8 +99,8 @@ def _standby(request: ExplainSubject, pool: Pool, own: Usage, addresses: str, ot
         return Cause(text=text, advice=advice)
 
     text += f" while pod {holder.namespace}/{holder.pod} on node {holder.node} has that"
-    wait = _waiting_pods.diagnosis(request).of_fixed(pool, slots_of(pool, request.subject))
-    if wait and wait.state is WaitState.OLD_POD and ready_status(request.subject) == "False":
+    wait = _waiting_pods.diagnosis(request, pod).of_fixed(pool, slots_of(pool, pod))
+    if wait and wait.state is WaitState.OLD_POD and pod.ready_status == "False":
         advice = "that old pod ends only once this one is ready; if this one needs the link to become ready"
         return Cause(text=text, advice=f"{advice}, {wait.advice}")
     # With failover, the controller moves the address from a node that is down or deleted.
@@ -111,16 +114,18 @@ def _standby(request: ExplainSubject, pool: Pool, own: Usage, addresses: str, ot
     return Cause(text=text, advice=advice)
 
 
-def _explain_addresses(request: ExplainSubject, pool: Pool, assigned: Sequence[Usage]) -> Iterator[Cause | Fact]:
+def _explain_addresses(
+    request: ExplainSubject, pod: Pod, pool: Pool, assigned: Sequence[Usage]
+) -> Iterator[Cause | Fact]:
     """Yield whether a running pod has the addresses of its item, or those of another pod's item."""
-    title, slots = pool.object_title, slots_of(pool, request.subject)
+    title, slots = pool.object_title, slots_of(pool, pod)
     interfaces = {usage.address: usage.interface for usage in assigned}
     if slot := next((slot for slot in slots if interfaces.keys() >= set(slot.addresses)), None):
         yield Fact(text=f"{title} fixes {slot} for this pod", interface=interfaces[slot.addresses[0]])
     elif slots:
         # ``_why_ordinary`` has dealt with the rule for Jobs, so the reservations only refine the advice.
         reservations = map(Reservation, request.objects.list(ADDRESS_RESERVATIONS) or ())
-        if missed := _missed_addresses.missed_address(pool, request.subject, assigned, reservations):
+        if missed := _missed_addresses.missed_address(pool, pod, assigned, reservations):
             yield Cause(text=missed.text("this pod"), advice=missed.advice, reason=_missed_addresses.REASON)
         elif any(usage.is_requested or usage.ipam_claim for usage in assigned):
             fixed = some([str(slot) for slot in slots])

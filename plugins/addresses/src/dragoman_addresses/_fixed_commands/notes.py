@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 
+from dragoman_addresses._pod import Pod
 from dragoman_addresses._pod_links import Sources
 from dragoman_addresses.pool._workloads import JOB_NAME_LABELS
 from dragoman_addresses.spec import Pool
@@ -143,7 +144,7 @@ def _beyond_list(pool: Pool, item: FixedItem, matching: Sequence[_Pods], sources
     stateful_sets = [pods for pods in matching if pods.kind == "StatefulSet"]
     count = 0
     for pods in stateful_sets or matching:
-        links = sources.links(pods.template.body, text_at(pods.workload, "metadata", "namespace"))
+        links = sources.links(Pod.of(pods.template.body), text_at(pods.workload, "metadata", "namespace"))
         if pool.name in links and first_match(pool.fixed, namespace, pods.labels, pods.set_name) is item:
             count = max(count, _replicas(pods))
 

@@ -9,14 +9,14 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 
 from dragoman_addresses._missing_pools import pools_in_use
+from dragoman_addresses._pod import Pod
 from dragoman_addresses.claims import Usage, named_pools, unreported_nodes, usages
 from dragoman_addresses.controller._missed_addresses import missed_address
 from dragoman_addresses.pool._fixed import item_of, select
-from dragoman_addresses.pool._pods import has_ended
 from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, FIXED, Reservation
 from dragoman_addresses.pool._workloads import is_of_job
 from dragoman_addresses.spec import Pool, valid_pool
-from dragoman_hookspecs import Cause, ExplainStatus, JsonObject, ObjectReader
+from dragoman_hookspecs import Cause, ExplainStatus, ObjectReader
 from dragoman_kit.commands.kinds import PODS, RESOURCE_CLAIMS
 from dragoman_kit.commands.reader import once_per_reader
 from dragoman_kit.json_access import object_at, objects_at, text_at
@@ -30,7 +30,7 @@ _MAX_NOTES: Final = 20
 class _PoolPod(NamedTuple):
     """A pod with addresses from a pool that has an item for its namespace."""
 
-    pod: JsonObject
+    pod: Pod
     usages: Sequence[Usage]
 
 
@@ -72,14 +72,12 @@ def _pods_by_pool(request: ExplainStatus, pools: Mapping[str, Pool]) -> dict[str
 
     members: defaultdict[str, list[_PoolPod]] = defaultdict(list)
     for namespace in sorted({own[0].namespace for own in by_pod.values()}):
-        for pod in request.objects.list(PODS, namespace) or ():
-            uid = text_at(pod, "metadata", "uid")
-            if uid in unreported or has_ended(pod) or "deletionTimestamp" in pod["metadata"]:
+        for pod in map(Pod.of, request.objects.list(PODS, namespace) or ()):
+            if pod.uid in unreported or pod.has_ended or pod.is_terminating:
                 continue
-            for name in sorted({usage.pool for usage in by_pod.get(uid, ()) if usage.live}):
-                metadata = {key: value for key, value in pod["metadata"].items() if key != "managedFields"}
-                kept = {"metadata": metadata, "status": {"startTime": text_at(pod, "status", "startTime")}}
-                members[name].append(_PoolPod(kept, by_pod[uid]))
+            of_pod = by_pod.get(pod.uid, ())
+            for name in sorted({usage.pool for usage in of_pod if usage.live}):
+                members[name].append(_PoolPod(pod, of_pod))
     return members
 
 
@@ -101,7 +99,7 @@ def _unused(request: ExplainStatus, pool: Pool, members: Sequence[_PoolPod]) -> 
     """Yield the items that no pod uses, while a pod of their namespace matches none, as after a label was renamed."""
     unmatched: defaultdict[str, list[str]] = defaultdict(list)
     for pod, own in members:
-        if not (item_of(pool, pod) or is_of_job(pod) or EXEMPT_LABEL in object_at(pod, "metadata", "labels")):
+        if not (item_of(pool, pod) or is_of_job(pod) or EXEMPT_LABEL in pod.labels):
             unmatched[own[0].namespace].append(own[0].pod)
 
     held = {usage.address for member in members for usage in member.usages}

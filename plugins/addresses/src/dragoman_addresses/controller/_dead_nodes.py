@@ -28,12 +28,11 @@ from dragoman_addresses.controller._watches import (
     Watches,
     block_record,
 )
-from dragoman_addresses.pool._pods import has_ended
+from dragoman_addresses.pool._pods import list_pods
 from dragoman_addresses.pool._reservations import find_claim
 from dragoman_addresses.pool.blocks import SHUT_DOWN_LABEL
 from dragoman_addresses.spec import BLOCKS, POOLS, Pool, StoredPool
 from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, api_path
-from dragoman_kit.claims import claim_names
 from dragoman_kit.controllers import Index, WorkQueue
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
@@ -155,11 +154,9 @@ class DeadNodes:
         Returns None if a pod's claim is gone or no longer allocated, because then nothing shows that pod's addresses.
         """
         records = []
-        for pod in self._cluster.list(api_path("/api/v1/pods", fields={"spec.nodeName": node})):
-            if has_ended(pod):
-                continue
-            for name in claim_names(pod):
-                claim = find_claim(self._cluster, pod["metadata"]["namespace"], name)
+        for pod in list_pods(self._cluster, api_path("/api/v1/pods", fields={"spec.nodeName": node})):
+            for name in pod.claim_names:
+                claim = find_claim(self._cluster, pod.namespace, name)
                 if claim is None or "allocation" not in (claim.get("status") or {}):
                     return None
                 if record := self._watches.claim_record(claim):

@@ -2,13 +2,14 @@
 
 import time
 
+from dragoman_addresses._pod import Pod
 from dragoman_addresses.controller._watches import Watches, pool_of
 from dragoman_addresses.pool import _fixed, _jobs
 from dragoman_addresses.pool._matching import LAST_USE
-from dragoman_addresses.pool._pods import has_ended
+from dragoman_addresses.pool._pods import list_pods
 from dragoman_addresses.pool._reservations import FIXED, Reservation
 from dragoman_addresses.pool._workloads import workload_of
-from dragoman_hookspecs import Cluster, Context, JsonObject, api_path
+from dragoman_hookspecs import Cluster, Context, api_path
 from dragoman_kit.controllers import WorkQueue
 
 _SHORTEST_PAUSE, _LONGEST_PAUSE = 1.0, 30.0
@@ -56,9 +57,9 @@ class FixedUses:
             self.queue.add(name, after=_LONGEST_PAUSE)
             return False
 
-        def pods(labels: dict[str, str]) -> list[JsonObject]:
-            listed = self._cluster.list(api_path("/api/v1/namespaces", reservation.namespace, "pods", labels=labels))
-            return [pod for pod in listed if workload_of(pod) == use.workload and not has_ended(pod)]
+        def pods(labels: dict[str, str]) -> list[Pod]:
+            path = api_path("/api/v1/namespaces", reservation.namespace, "pods", labels=labels)
+            return [pod for pod in list_pods(self._cluster, path) if workload_of(pod) == use.workload]
 
         # Only a workload without a matching pod costs a list of its whole namespace.
         labels = dict(item.spec.pod_labels or {})

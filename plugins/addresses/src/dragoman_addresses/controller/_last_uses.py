@@ -6,7 +6,7 @@ Only the running pod shows which Network such a reservation is for, and that it 
 from dragoman_addresses.controller._watches import Watches
 from dragoman_addresses.pool import _matching
 from dragoman_addresses.pool._identity import links_beside
-from dragoman_addresses.pool._pods import find_pod
+from dragoman_addresses.pool._pods import find_holder_pod
 from dragoman_addresses.pool._reservations import Reservation
 from dragoman_hookspecs import Cluster, Context
 from dragoman_kit.controllers import WorkQueue
@@ -27,8 +27,8 @@ class LastUses:
             return
 
         holder = reservation.holders[0]
-        pod = find_pod(self._cluster, reservation.namespace, holder.pod)
-        if pod is None or pod["metadata"]["uid"] != holder.pod_uid:
+        pod = find_holder_pod(self._cluster, reservation.namespace, holder)
+        if pod is None:
             return
         for link in links_beside(self._cluster, pod, reservation.device):
             if link.name == reservation.device:

@@ -8,13 +8,13 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from typing import Final, NamedTuple
 
+from dragoman_addresses._pod import Pod
 from dragoman_addresses.claims import Usage
 from dragoman_addresses.pool import _fixed, _jobs
 from dragoman_addresses.pool._identity import machine_instance
 from dragoman_addresses.pool._reservations import Reservation
 from dragoman_addresses.pool._workloads import is_of_job
 from dragoman_addresses.spec import Pool
-from dragoman_hookspecs import JsonObject
 from dragoman_kit.json_access import text_at
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.fixed import EXEMPT_LABEL, Slot
@@ -39,7 +39,7 @@ class MissedAddress(NamedTuple):
 
 
 def missed_address(
-    pool: Pool, pod: JsonObject, usages: Iterable[Usage], reservations: Iterable[Reservation] | None
+    pool: Pool, pod: Pod, usages: Iterable[Usage], reservations: Iterable[Reservation] | None
 ) -> MissedAddress | None:
     """Return what a pod lacks. ``usages`` are those of all its claims, and ``reservations`` is None if unknown."""
     slots = _fixed.slots_of(pool, pod)
@@ -63,7 +63,7 @@ def missed_address(
     return MissedAddress(pool.object_title, slots, had, _advice(pod, slots, stored or ()))
 
 
-def was_kept(pool: Pool, pod: JsonObject, reservations: Iterable[Reservation] | None) -> bool:
+def was_kept(pool: Pool, pod: Pod, reservations: Iterable[Reservation] | None) -> bool:
     """Return whether a pod that has other addresses than its item's has them by the rule for Jobs.
 
     The reservation's record of the workload may have expired since. The rule can then have applied only if the
@@ -77,7 +77,7 @@ def was_kept(pool: Pool, pod: JsonObject, reservations: Iterable[Reservation] | 
     if _jobs.kept_for(pool, pod, stored):
         return True
 
-    started = text_at(pod, "status", "startTime") or text_at(pod, "metadata", "creationTimestamp")
+    started = pod.started_at or pod.created_at
     older = [each for each in stored if text_at(each.body, "metadata", "creationTimestamp") <= started]
     # A pod without an owner may also have got its labels later. An expired record is gone, unlike that of such a pod.
     return any(is_of_job(pod) or not _jobs.LastUse.read(each).pod_uid for each in older)
@@ -99,15 +99,15 @@ def _bare(address: int) -> int:
     return ipset.on_network(address, "")
 
 
-def _of_slots(pool: Pool, pod: JsonObject, reservations: Iterable[Reservation]) -> list[Reservation]:
-    selected = _fixed.select(reservations, pool, text_at(pod, "metadata", "namespace"), _fixed.slots_of(pool, pod))
+def _of_slots(pool: Pool, pod: Pod, reservations: Iterable[Reservation]) -> list[Reservation]:
+    selected = _fixed.select(reservations, pool, pod.namespace, _fixed.slots_of(pool, pod))
     return [reservation for _, reservation in selected]
 
 
-def _advice(pod: JsonObject, slots: Sequence[Slot], stored: Sequence[Reservation]) -> str:
+def _advice(pod: Pod, slots: Sequence[Slot], stored: Sequence[Reservation]) -> str:
     recreate = "restart its virtual machine" if machine_instance(pod) else "recreate the pod"
-    uid = text_at(pod, "metadata", "uid")
-    of_others = [each for each in stored if each.holders and all(holder.pod_uid != uid for holder in each.holders)]
+    held = (reservation.holders for reservation in stored if reservation.holders)
+    of_others = [holders for holders in held if all(holder.pod_uid != pod.uid for holder in holders)]
     if len(of_others) < len(slots):
         return f"to get that address, {recreate}"
     return (

@@ -9,12 +9,12 @@ from collections.abc import Collection, Iterator
 from http import HTTPStatus
 from typing import Final
 
+from dragoman_addresses._pod import Pod, PodRef
 from dragoman_addresses.controller._missed_addresses import REASON, missed_address
 from dragoman_addresses.controller._watches import ClaimRecord, PoolRecord, Watches, pool_of
-from dragoman_addresses.pool._pods import PodRef, find_pod, has_ended
+from dragoman_addresses.pool._pods import find_pod, list_pods
 from dragoman_addresses.spec import Pool
-from dragoman_hookspecs import ApiRefused, Cluster, Context, DragomanError, JsonObject, api_path
-from dragoman_kit.claims import claim_names
+from dragoman_hookspecs import ApiRefused, Cluster, Context, DragomanError, api_path
 from dragoman_kit.controllers import Informer, WorkQueue, warn
 from dragoman_kit.pools.fixed import FixedItem
 
@@ -75,27 +75,26 @@ class MissedEvents:
                 self._pending[namespace] = pending | self._pending.get(namespace, {})
             raise
 
-    def _read(self, namespace: str, names: Collection[str]) -> Iterator[JsonObject]:
+    def _read(self, namespace: str, names: Collection[str]) -> Iterator[Pod]:
         if len(names) <= _MAX_READS:
             return filter(None, (find_pod(self._cluster, namespace, name) for name in names))
-        listed = self._cluster.list(api_path("/api/v1/namespaces", namespace, "pods"))
-        return (pod for pod in listed if pod["metadata"]["name"] in names and not has_ended(pod))
+        listed = list_pods(self._cluster, api_path("/api/v1/namespaces", namespace, "pods"))
+        return (pod for pod in listed if pod.name in names)
 
-    def _compare(self, pod: JsonObject) -> None:
-        metadata = pod["metadata"]
-        keys = (f"{metadata['namespace']}/{name}" for name in claim_names(pod))
+    def _compare(self, pod: Pod) -> None:
+        keys = (f"{pod.namespace}/{name}" for name in pod.claim_names)
         claims = {key: claim for key in keys if (claim := self._watches.claims.get(key))}
         # A claim whose status is late may have the address. That status brings the pod back here.
-        if "deletionTimestamp" in metadata or any(claim.unreported for claim in claims.values()):
+        if pod.is_terminating or any(claim.unreported for claim in claims.values()):
             return
 
-        usages = [usage for claim in claims.values() for usage in claim.usages if usage.pod_uid == metadata["uid"]]
+        usages = [usage for claim in claims.values() for usage in claim.usages if usage.pod_uid == pod.uid]
         stored = self._watches.reservations
         for name in {usage.pool for usage in usages if usage.live}:
             pool = _with_items(self._watches.pools.get(name))
             reservations = _lazily(stored) if stored.synced else None
             if pool and (missed := missed_address(pool, pod, usages, reservations)):
-                subject = PodRef(metadata["namespace"], metadata["name"], metadata["uid"])
+                subject = PodRef(pod.namespace, pod.name, pod.uid)
                 self._write(next(iter(claims)), subject, missed.text("this pod"), missed.advice)
 
     def _write(self, claim_key: str, pod: PodRef, text: str, advice: str) -> None:

@@ -41,8 +41,8 @@ class RestoredObjects:
 
     def _unlabel_once_in_use(self, reservation: Reservation) -> None:
         """Remove the label of a restored reservation once its pod runs. Agents before 0.1.4 stored such objects."""
-        pod = find_pod(self._cluster, reservation.namespace, reservation.holders[0].pod) or {}
-        if (pod.get("status") or {}).get("phase") == "Running":
+        pod = find_pod(self._cluster, reservation.namespace, reservation.holders[0].pod)
+        if pod and pod.phase == "Running":
             reservation.taken_over().write(self._cluster)
         else:
             self._reservations.add(reservation.name, after=_RECHECK_SECONDS)

@@ -23,7 +23,7 @@ from dragoman_addresses.controller._watches import (
 )
 from dragoman_addresses.pool import _daemon_sets, _fixed
 from dragoman_addresses.pool._ipam_claims import ipam_claim_path
-from dragoman_addresses.pool._pods import find_holder_pod, find_pod, is_running
+from dragoman_addresses.pool._pods import find_holder_pod, find_pod, is_running, list_pods
 from dragoman_addresses.pool._reservations import (
     DAEMON_SET,
     FIXED,
@@ -42,7 +42,6 @@ from dragoman_hookspecs import Cluster, Context, Problem, api_path
 from dragoman_kit.annotations import PoolAnnotations
 from dragoman_kit.controllers import Index, WorkQueue
 from dragoman_kit.pools import ipset
-from dragoman_kit.pools.replicas import replica_of
 from dragoman_kit.wording import some
 
 _OWNER_SECONDS = 30.0
@@ -256,7 +255,7 @@ class Reservations:
         elif self._has_stateful_set(namespace, owner.name):
             # Like its volumes, a pod's addresses outlast a scale-down. But a pod that runs without holding the
             # reservation has got another template or pool by now. One that is terminating has merely released it.
-            unwanted = is_running(find_pod(self._cluster, namespace, owner.instance))
+            unwanted = is_running(self._cluster, namespace, owner.instance)
         else:
             unwanted = not self._is_awaited(reservation)
 
@@ -284,10 +283,8 @@ class Reservations:
         daemon_set = _daemon_sets.read(self._cluster, namespace, owner.name)
         if daemon_set is None or _daemon_sets.surges(daemon_set):
             return True
-        pods = self._cluster.list(
-            api_path("/api/v1/namespaces", namespace, "pods", fields={"spec.nodeName": owner.node})
-        )
-        return any(is_running(pod) and _daemon_sets.member(pod) == owner for pod in pods)
+        on_node = api_path("/api/v1/namespaces", namespace, "pods", fields={"spec.nodeName": owner.node})
+        return any(pod.is_running and _daemon_sets.member(pod) == owner for pod in list_pods(self._cluster, on_node))
 
     def _is_awaited(self, reservation: Reservation) -> bool:
         """Return whether a replica's pod is going to take the reservation, although there is no StatefulSet."""
@@ -295,8 +292,8 @@ class Reservations:
         if pod is None:
             return False
         # A restore creates the StatefulSet after its pods. An operator's set is of a kind that this role may not read.
-        replica = replica_of(pod)
-        return reservation.is_restored or bool(replica and replica.is_of_operator and not is_running(pod))
+        is_of_operator = pod.replica is not None and pod.replica.is_of_operator
+        return reservation.is_restored or (is_of_operator and not pod.is_running)
 
     def _has_stateful_set(self, namespace: str, name: str) -> bool:
         body = find(self._cluster, api_path("/apis/apps/v1/namespaces", namespace, "statefulsets", name))

@@ -4,18 +4,17 @@ With ``maxSurge``, the old pod runs until the new one is ready. The new one coul
 the pods of such a DaemonSet get ordinary ones.
 """
 
+from dragoman_addresses._pod import Pod
 from dragoman_addresses.pool._reservations import DAEMON_SET, Owner, find
 from dragoman_hookspecs import Cluster, JsonObject, api_path
-from dragoman_kit.json_access import objects_at, text_at
 lazy from dragoman_kit.commands.workloads import pod_templates
 
 
-def member(pod: JsonObject) -> Owner | None:
+def member(pod: Pod) -> Owner | None:
     """Return a scheduled pod's DaemonSet and node."""
-    node = text_at(pod, "spec", "nodeName")
-    for owner in objects_at(pod, "metadata", "ownerReferences"):
-        if node and (owner.get("apiVersion"), owner.get("kind")) == ("apps/v1", DAEMON_SET):
-            return Owner(kind=DAEMON_SET, name=owner["name"], node=node)
+    for owner in pod.owners:
+        if pod.node and (owner.api_version, owner.kind) == ("apps/v1", DAEMON_SET):
+            return Owner(kind=DAEMON_SET, name=owner.name, node=pod.node)
     return None
 
 

@@ -19,8 +19,9 @@ import json
 import shlex
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from typing import NamedTuple, Protocol
+from typing import Final, NamedTuple, Protocol
 
+from dragoman_addresses._pod import Pod
 from dragoman_addresses.claims import Usage
 from dragoman_addresses.pool import _fixed, _standby_rules, _workloads
 from dragoman_addresses.pool._reservations import FIXED, Holder, Reservation, owner_of_block
@@ -28,13 +29,14 @@ from dragoman_addresses.pool.blocks import HOLDER_LABEL
 from dragoman_addresses.settings import ControllerSettings
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import JsonObject
-from dragoman_kit.json_access import object_at, text_at
+from dragoman_kit.json_access import text_at
 from dragoman_kit.nodes import NodeState, if_machine_is_off
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.fixed import Slot
 from dragoman_kit.wording import some
 
 _GRACE_MINUTES = int(ControllerSettings().grace_seconds // 60)
+UNKNOWN_POD: Final = Pod()
 
 
 class View(Protocol):
@@ -55,8 +57,8 @@ class View(Protocol):
     def node(self, name: str) -> NodeState | None:
         """Return None if the Node is deleted. One that cannot be read counts as healthy."""
 
-    def pod(self, namespace: str, name: str) -> JsonObject | None:
-        """Return None if the pod is gone or has ended, and an empty object if it cannot be read."""
+    def pod(self, namespace: str, name: str) -> Pod | None:
+        """Return None if the pod is gone or has ended, and ``UNKNOWN_POD`` if it cannot be read."""
 
     def may_name(self, namespace: str, /) -> bool:
         """Return whether the answer may name the objects of a namespace."""
@@ -113,16 +115,14 @@ class _Holding:
 class Diagnosis:
     """The waits of one pod. Each method returns None if nothing shows that somebody else has the address."""
 
-    def __init__(self, view: View, pod: JsonObject) -> None:
+    def __init__(self, view: View, pod: Pod) -> None:
         self._view = view
         self._pod = pod
-        self._namespace = text_at(pod, "metadata", "namespace")
-        self._uid = text_at(pod, "metadata", "uid")
 
     def of_fixed(self, pool: Pool, slots: Sequence[Slot], obstacle: str = "") -> Wait | None:
         """Return why the pod gets none of its slots. ``obstacle`` is why it cannot stand by, if that is known."""
         waits = []
-        for slot, reservation in self._view.of_slots(pool, self._namespace, slots).items():
+        for slot, reservation in self._view.of_slots(pool, self._pod.namespace, slots).items():
             holdings = self._of_slot(pool, slot, reservation)
             if (wait := _most_serious(self._wait(holding, pool, slot) for holding in holdings)) is None:
                 return None
@@ -169,7 +169,7 @@ class Diagnosis:
 
     def _of_slot(self, pool: Pool, slot: Slot, reservation: Reservation) -> Iterator[_Holding]:
         # A pod takes the reservation first, and may then wait for the addresses.
-        if any(holder.pod_uid != self._uid for holder in reservation.holders):
+        if any(holder.pod_uid != self._pod.uid for holder in reservation.holders):
             if not reservation.is_fresh_copy:
                 yield from self._of_reservation(reservation, reservation.title)
             return
@@ -212,7 +212,7 @@ class Diagnosis:
 
     def _wait(self, holding: _Holding, pool: Pool | None = None, slot: Slot | None = None) -> Wait | None:
         """Apply this module's table. ``pool`` and ``slot`` are given for a fixed address."""
-        if self._uid and holding.pod_uid == self._uid:
+        if self._pod.uid and holding.pod_uid == self._pod.uid:
             return None
         if not holding.node:
             return self._reserved(holding, pool)
@@ -224,22 +224,22 @@ class Diagnosis:
 
     def _pod_wait(self, holding: _Holding, pool: Pool | None, slot: Slot | None) -> Wait:
         what, name = holding.what, self._name(holding)
-        pod = self._view.pod(holding.namespace, holding.pod) if holding.pod else {}
-        if pod is None or (pod and pod["metadata"].get("uid", holding.pod_uid) != holding.pod_uid):
-            is_namesake = holding.pod == text_at(self._pod, "metadata", "name")
+        pod = self._view.pod(holding.namespace, holding.pod) if holding.pod else UNKNOWN_POD
+        if pod is None or (pod.uid and pod.uid != holding.pod_uid):
+            is_namesake = holding.pod == self._pod.name
             user = f"an earlier pod on node {holding.node}" if is_namesake else f"{name}, which is gone"
             text = f"{what} may still be in use by {user}"
             advice = "this pod starts once that node's agent has released it; if that takes long, check that agent"
             return Wait(WaitState.NOT_RELEASED, what, text, f"{advice} with: dragoman status {holding.node}", name)
 
         text = f"{what} is in use by {name}"
-        if "deletionTimestamp" in object_at(pod, "metadata"):
+        if pod.is_terminating:
             advice = "this pod starts once that pod has ended"
             return Wait(WaitState.TERMINATING, what, f"{text}, which is terminating", advice, name)
         if pool and slot and not self._is_entitled(holding, pod, pool, slot):
             text += f", which is no longer entitled to it in {pool.object_title}"
             return Wait(WaitState.NOT_ENTITLED, what, text, self._how_to_recreate(holding), name)
-        if pod and _workloads.is_old_pod(pod, self._pod):
+        if _workloads.is_old_pod(pod, self._pod):
             text += ", the old pod, which ends only once this one is ready, so the update cannot finish"
             return Wait(WaitState.OLD_POD, what, text, _workloads.end_old_pod_first(self._pod), name)
         return Wait(WaitState.IN_USE, what, text, _how_to_run_both(pool, slot), name)
@@ -275,10 +275,10 @@ class Diagnosis:
         advice += f"; or, if that can do without the address, delete AddressReservation {reservation.name}"
         return Wait(WaitState.RESERVED, holding.what, text, advice)
 
-    def _is_entitled(self, holding: _Holding, pod: JsonObject, pool: Pool, slot: Slot) -> bool:
-        if holding.namespace != self._namespace:  # An item has one namespace.
+    def _is_entitled(self, holding: _Holding, pod: Pod, pool: Pool, slot: Slot) -> bool:
+        if holding.namespace != self._pod.namespace:  # An item has one namespace.
             return False
-        return not pod or slot in _fixed.slots_of(pool, pod)
+        return pod is UNKNOWN_POD or slot in _fixed.slots_of(pool, pod)
 
     def _how_to_recreate(self, holding: _Holding) -> str:
         without = " without its requestedAddresses" if holding.is_requested else ""
@@ -287,7 +287,7 @@ class Diagnosis:
         return f"recreate pod {holding.namespace}/{holding.pod}{without}; it then gets another address"
 
     def _ask_administrator(self, question: str) -> str:
-        command = f"dragoman explain pod {text_at(self._pod, 'metadata', 'name')} -n {self._namespace}"
+        command = f"dragoman explain pod {self._pod.name} -n {self._pod.namespace}"
         return f"'{command}' shows an administrator {question}"
 
     def _may_name(self, holding: _Holding) -> bool:

@@ -9,6 +9,7 @@ slot before an edit or a rename. It gives the address up when a pod needs it, so
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
+from dragoman_addresses._pod import Pod
 from dragoman_addresses.pool._identity import Identity, blank_reservation
 from dragoman_addresses.pool._reservations import (
     FIXED,
@@ -20,24 +21,21 @@ from dragoman_addresses.pool._reservations import (
 )
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.spec import BLOCKS, Pool
-from dragoman_hookspecs import AssignAddresses, Cluster, DeviceError, JsonObject, api_path
-from dragoman_kit.json_access import object_at, text_at
+from dragoman_hookspecs import AssignAddresses, Cluster, DeviceError, api_path
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.fixed import FixedItem, Slot, first_match
-from dragoman_kit.pools.replicas import replica_of
 
 
-def item_of(pool: Pool, pod: JsonObject) -> FixedItem | None:
+def item_of(pool: Pool, pod: Pod) -> FixedItem | None:
     """Return the item that matches a pod."""
-    replica = replica_of(pod)
-    namespace, labels = text_at(pod, "metadata", "namespace"), object_at(pod, "metadata", "labels")
-    return first_match(pool.fixed, namespace, labels, replica.set_name if replica else None)
+    return first_match(pool.fixed, pod.namespace, pod.labels, pod.replica.set_name if pod.replica else None)
 
 
-def slots_of(pool: Pool, pod: JsonObject) -> tuple[Slot, ...]:
+def slots_of(pool: Pool, pod: Pod) -> tuple[Slot, ...]:
     """Return the slots of which a pod gets one, unless they are kept from it (see ``_jobs``)."""
-    item, replica = item_of(pool, pod), replica_of(pod)
-    return item.slots_of(replica.ordinal if replica else None) if item else ()
+    if (item := item_of(pool, pod)) is None:
+        return ()
+    return item.slots_of(pod.replica.ordinal if pod.replica else None)
 
 
 def item_for(reservation: Reservation, pool: Pool) -> FixedItem | None:

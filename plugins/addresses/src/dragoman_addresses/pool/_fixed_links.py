@@ -19,15 +19,14 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
+from dragoman_addresses._pod import Pod, PodRef
 from dragoman_addresses.pool import _fixed, _jobs
 from dragoman_addresses.pool._identity import Identity, allocated_links, machine_instance
-from dragoman_addresses.pool._pods import PodRef
 from dragoman_addresses.pool._reservations import Reservation, find_claim
 from dragoman_addresses.pool._waiting import AddressHeld
 from dragoman_addresses.pool._warning_checks import WarningChecks
 from dragoman_addresses.spec import Pool
-from dragoman_hookspecs import AddressLease, AssignAddresses, Cluster, DeviceError, JsonObject
-from dragoman_kit.claims import claim_names
+from dragoman_hookspecs import AddressLease, AssignAddresses, Cluster, DeviceError
 from dragoman_kit.controllers import warn
 from dragoman_kit.json_access import list_at, objects_at, text_at
 from dragoman_kit.pools import ipset
@@ -62,9 +61,9 @@ class FixedLinks:
     is_assigned: Callable[[str], bool]
     """Returns whether a lease on this node has addresses."""
 
-    def identify(self, request: AssignAddresses, pod: JsonObject | None, pool: Pool) -> Identity | None:
+    def identify(self, request: AssignAddresses, pod: Pod | None, pool: Pool) -> Identity | None:
         """Return the identity of a link that gets fixed addresses. Raises ``DragomanError``."""
-        if pod is None or pod["metadata"]["uid"] != request.pod_uid:
+        if pod is None or pod.uid != request.pod_uid:
             return None
         if not (slots := _wanted_slots(pool, pod, request.allocation.parameters.requested_addresses)):
             return None
@@ -107,7 +106,7 @@ class FixedLinks:
             is_only_fixed_link=not others,
         )
 
-    def _kept(self, pool: Pool, pod: JsonObject, stored: dict[Slot, Reservation]) -> _jobs.Kept | None:
+    def _kept(self, pool: Pool, pod: Pod, stored: dict[Slot, Reservation]) -> _jobs.Kept | None:
         if not _jobs.may_use_ranges(pool, pod):
             return None
         up_to_date = (_jobs.corrected(self.cluster, reservation) or reservation for reservation in stored.values())
@@ -121,10 +120,10 @@ class FixedLinks:
         event = functools.partial(warn, self.cluster, pod.reference, _KEPT_REASON, message, component=self.driver)
         self.warnings.add(request, event)
 
-    def _other_links(self, request: AssignAddresses, pod: JsonObject, own: Pool) -> Iterator[_OtherLink]:
+    def _other_links(self, request: AssignAddresses, pod: Pod, own: Pool) -> Iterator[_OtherLink]:
         """Yield the pod's links that match an item of another pool."""
         allocation = request.allocation
-        for name in dict.fromkeys(claim_names(pod)):
+        for name in dict.fromkeys(pod.claim_names):
             claim = find_claim(self.cluster, allocation.claim_namespace, name)
             # A shared claim gets the addresses of its first pod.
             users = [user.get("uid") for user in objects_at(claim, "status", "reservedFor")]
@@ -149,7 +148,7 @@ class FixedLinks:
                         )
                         yield _OtherLink(name, AddressLease.of(other).id, pool, slots)
 
-    def _wait_for_turn(self, request: AssignAddresses, pod: JsonObject, pool: Pool, links: list[_OtherLink]) -> None:
+    def _wait_for_turn(self, request: AssignAddresses, pod: Pod, pool: Pool, links: list[_OtherLink]) -> None:
         """Apply the two rules of this module. Raises ``AddressUnavailable`` or another ``DragomanError``."""
         own_claim = request.allocation.claim_name
         first_pool = min([pool.name, *(link.pool.name for link in links if link.claim == own_claim)])
@@ -162,21 +161,20 @@ class FixedLinks:
             time.sleep(pause)
             pause *= _PAUSE_GROWTH
 
-    def _needs_slot(self, pod: JsonObject, link: _OtherLink) -> bool:
+    def _needs_slot(self, pod: Pod, link: _OtherLink) -> bool:
         """Return whether a link is going to take a slot. Raises ``AddressUnavailable`` if other pods have them all."""
-        metadata = pod["metadata"]
-        stored = _fixed.read_reservations(self.cluster, self.driver, link.pool, metadata["namespace"], link.slots)
+        stored = _fixed.read_reservations(self.cluster, self.driver, link.pool, pod.namespace, link.slots)
         if self._kept(link.pool, pod, stored):
             return False
         for reservation in stored.values():
             holders = reservation.holders
-            if not holders or any(each.pod_uid == metadata["uid"] or each.lease == link.lease for each in holders):
+            if not holders or any(each.pod_uid == pod.uid or each.lease == link.lease for each in holders):
                 return True
 
         raise AddressHeld.of(reservation, link.pool.name)
 
 
-def _wanted_slots(pool: Pool, pod: JsonObject, requested: Sequence[str]) -> list[Slot]:
+def _wanted_slots(pool: Pool, pod: Pod, requested: Sequence[str]) -> list[Slot]:
     """Return the slots of which a link gets one. A claim that asks for other addresses gets those."""
     families = {ipset.family(ipset.number(text)) for text in requested}
     return [slot for slot in _fixed.slots_of(pool, pod) if not families.issuperset(map(ipset.family, slot.addresses))]

@@ -13,8 +13,9 @@ import hashlib
 import json
 from dataclasses import dataclass
 
+from dragoman_addresses._pod import Pod, PodRef
 from dragoman_addresses.pool._identity import Identity, device_in_pod, machine_instance, read_claim
-from dragoman_addresses.pool._pods import PodRef, StartingPods
+from dragoman_addresses.pool._pods import StartingPods, list_pods
 from dragoman_addresses.pool._reservations import (
     STATE_KEY,
     Owner,
@@ -22,8 +23,7 @@ from dragoman_addresses.pool._reservations import (
     new_reservation,
     read_reservation,
 )
-from dragoman_hookspecs import AssignAddresses, AssignedAddresses, Cluster, Context, DragomanError, JsonObject, api_path
-from dragoman_kit.claims import claim_names
+from dragoman_hookspecs import AssignAddresses, AssignedAddresses, Cluster, Context, DragomanError, api_path
 from dragoman_kit.controllers import warn
 from dragoman_kit.json_access import object_at, text_at
 
@@ -32,7 +32,6 @@ _TARGET_LABEL = "kubevirt.io/migrationJobUID"
 """KubeVirt puts this label on the pod that a guest migrates into."""
 _COMMON_LABELS = ("kubevirt.io", "kubevirt.io/created-by")
 """All pods of an instance have the same values for these."""
-_NETWORK_STATUS = "k8s.v1.cni.cncf.io/network-status"
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,7 +41,7 @@ class GuestLink:
     context: Context
     cluster: Cluster
     request: AssignAddresses
-    pod: JsonObject
+    pod: Pod
     instance: Owner
     """The VirtualMachineInstance that owns the pod."""
 
@@ -50,7 +49,7 @@ class GuestLink:
     def find(cls, context: Context, cluster: Cluster, pods: StartingPods, request: AssignAddresses) -> GuestLink | None:
         """Return the link that a request is for, or None if its pod is not that of a virtual machine."""
         pod = pods.find(request)
-        if pod is None or pod["metadata"]["uid"] != request.pod_uid:
+        if pod is None or pod.uid != request.pod_uid:
             return None
         instance = machine_instance(pod)
         return cls(context, cluster, request, pod, instance) if instance else None
@@ -106,26 +105,26 @@ class GuestLink:
 
     def _arrives_with_addresses(self) -> bool:
         """Return whether a guest migrates into the pod, and already has this interface in the pod that it leaves."""
-        labels = object_at(self.pod, "metadata", "labels")
+        labels = self.pod.labels
         if _TARGET_LABEL not in labels:
             return False
 
         common = {key: labels[key] for key in _COMMON_LABELS if key in labels}
-        for pod in self.cluster.list(api_path("/api/v1/namespaces", self._namespace, "pods", labels=common)):
+        for pod in list_pods(self.cluster, api_path("/api/v1/namespaces", self._namespace, "pods", labels=common)):
             # The target may be running by now too.
-            is_source = pod["metadata"]["uid"] != self.request.pod_uid and machine_instance(pod) == self.instance
-            if is_source and text_at(pod, "status", "phase") == "Running":
+            is_source = pod.uid != self.request.pod_uid and machine_instance(pod) == self.instance
+            if is_source and pod.phase == "Running":
                 # A link without a name of its own cannot be looked up, so assume that the source has it.
                 return not self._interface or self._interface in self._interfaces_of(pod)
         return True  # No running source was found, so assume the same.
 
-    def _interfaces_of(self, pod: JsonObject) -> set[str]:
+    def _interfaces_of(self, pod: Pod) -> set[str]:
         """Return a pod's interface names: from its claims, and from the annotation if Multus serves it."""
         names = set()
         with contextlib.suppress(ValueError, TypeError, RecursionError):
-            for entry in json.loads(text_at(pod, "metadata", "annotations", _NETWORK_STATUS)):
+            for entry in json.loads(pod.network_status):
                 names.add(text_at(entry, "interface"))
-        for name in claim_names(pod):
+        for name in pod.claim_names:
             claim = find_claim(self.cluster, self._namespace, name)
             for device in object_at(claim, "status").get("devices") or ():
                 names.add(text_at(device, "networkData", "interfaceName"))

@@ -8,16 +8,16 @@ import itertools
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
+from dragoman_addresses._pod import Pod
 from dragoman_addresses.claims import Usage, usages
 from dragoman_addresses.pool import _fixed
 from dragoman_addresses.pool._diagnosis import Diagnosis, Wait
-from dragoman_addresses.pool._pods import find_pod, has_ended
+from dragoman_addresses.pool._pods import find_pod, list_pods
 from dragoman_addresses.pool._reservations import FIXED, Reservation, find_claim, find_node, read_reservation
 from dragoman_addresses.pool._waiting import AddressHeld
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import AssignAddresses, Cluster, DragomanError, JsonObject, api_path
-from dragoman_kit.claims import claim_names
 from dragoman_kit.nodes import NodeState
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.fixed import Slot
@@ -47,8 +47,8 @@ class AgentView:
     def usage(self, address: int, node: str) -> Usage | None:
         if not node:
             return None
-        pods = self.cluster.list(api_path("/api/v1/namespaces", self.namespace, "pods", fields={"spec.nodeName": node}))
-        names = (name for pod in pods if not has_ended(pod) for name in claim_names(pod))
+        on_node = api_path("/api/v1/namespaces", self.namespace, "pods", fields={"spec.nodeName": node})
+        names = (name for pod in list_pods(self.cluster, on_node) for name in pod.claim_names)
         claims = (find_claim(self.cluster, self.namespace, name) for name in itertools.islice(names, _CLAIMS_READ))
         in_use = (usage for claim in claims if claim for usage in usages(claim) if usage.pool and not usage.standby)
         return next((usage for usage in in_use if usage.address == address), None)
@@ -58,7 +58,7 @@ class AgentView:
             return NodeState(name=name)
         return find_node(self.cluster, name)
 
-    def pod(self, namespace: str, name: str) -> JsonObject | None:
+    def pod(self, namespace: str, name: str) -> Pod | None:
         return find_pod(self.cluster, namespace, name)
 
     def may_name(self, namespace: str) -> bool:

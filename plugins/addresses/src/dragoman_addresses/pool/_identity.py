@@ -15,9 +15,10 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from dragoman_addresses._pod import Pod
 from dragoman_addresses.pool import _daemon_sets, _matching
 from dragoman_addresses.pool._matching import Link
-from dragoman_addresses.pool._pods import StartingPods, find_pod, is_running
+from dragoman_addresses.pool._pods import StartingPods, is_running
 from dragoman_addresses.pool._reservations import (
     MACHINE_INSTANCE,
     Owner,
@@ -36,10 +37,9 @@ from dragoman_hookspecs import (
     select_parameters,
 )
 from dragoman_kit import shared_links
-from dragoman_kit.claims import claim_names, classes_by_request, is_generated
+from dragoman_kit.claims import classes_by_request, is_generated
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.pools.fixed import Slot
-from dragoman_kit.pools.replicas import replica_of
 
 _POD_CLAIM_NAME = "resource.kubernetes.io/pod-claim-name"
 
@@ -109,22 +109,22 @@ def _runs_beside(cluster: Cluster, reservations: Iterable[Reservation], pod_uid:
     """Return whether another pod has the reservations and is not ending, as one that its DaemonSet has orphaned."""
     holders = ((reservation.namespace, holder) for reservation in reservations for holder in reservation.holders)
     others = {(namespace, holder.pod) for namespace, holder in holders if holder.pod_uid != pod_uid}
-    return any(is_running(find_pod(cluster, namespace, name)) for namespace, name in others)
+    return any(is_running(cluster, namespace, name) for namespace, name in others)
 
 
-def links_beside(cluster: Cluster, pod: JsonObject, device: str, known: JsonObject | None = None) -> list[Link]:
+def links_beside(cluster: Cluster, pod: Pod, device: str, known: JsonObject | None = None) -> list[Link]:
     """Return a replica's links in the pool of ``device``, in order; none if the pod has no such device.
 
     ``known`` is a claim of the pod that need not be read again. Raises ``DragomanError``.
     """
     claims = {known["metadata"]["name"]: known} if known else {}
-    for name in claim_names(pod):
-        if name not in claims and (claim := find_claim(cluster, pod["metadata"]["namespace"], name)):
+    for name in pod.claim_names:
+        if name not in claims and (claim := find_claim(cluster, pod.namespace, name)):
             claims[name] = claim
 
     # The claims count in the order in which the pod lists them, and that for its limits last.
     by_name_in_pod = {_pod_claim_name(pod, claim): claim for claim in claims.values() if is_generated(claim)}
-    order = dict.fromkeys([*(entry["name"] for entry in objects_at(pod, "spec", "resourceClaims")), *by_name_in_pod])
+    order = dict.fromkeys([*(entry.name for entry in pod.claims), *by_name_in_pod])
     devices = [each for name in order if name in by_name_in_pod for each in _devices(by_name_in_pod[name], name)]
 
     own = next((each for each in devices if each.name == device), None)
@@ -205,41 +205,31 @@ def read_claim(cluster: Cluster, allocation: Allocation) -> JsonObject:
     return claim
 
 
-def device_in_pod(pod: JsonObject, claim: JsonObject, allocation: Allocation, driver: str) -> str:
+def device_in_pod(pod: Pod, claim: JsonObject, allocation: Allocation, driver: str) -> str:
     """Return a name for the device that is the same in all pods from one template."""
     return f"{_pod_claim_name(pod, claim)}/{_device(claim, allocation, driver)}"
 
 
-def owners(body: JsonObject) -> list[JsonObject]:
-    """Return an object's owner references."""
-    return body["metadata"].get("ownerReferences") or []
-
-
-def is_kubevirt(owner: JsonObject, kind: str) -> bool:
-    """Return whether an owner reference names that kind of KubeVirt, in any version."""
-    return (owner.get("apiVersion", "").partition("/")[0], owner.get("kind")) == ("kubevirt.io", kind)
-
-
-def machine_instance(pod: JsonObject) -> Owner | None:
+def machine_instance(pod: Pod) -> Owner | None:
     """Return the VirtualMachineInstance that owns a pod."""
-    for owner in owners(pod):
-        if is_kubevirt(owner, MACHINE_INSTANCE):
-            return Owner(kind=MACHINE_INSTANCE, name=owner["name"], uid=owner["uid"])
+    for owner in pod.owners:
+        if owner.is_kubevirt(MACHINE_INSTANCE):
+            return Owner(kind=MACHINE_INSTANCE, name=owner.name, uid=owner.uid)
     return None
 
 
-def stateful_set_member(pod: JsonObject) -> Owner | None:
+def stateful_set_member(pod: Pod) -> Owner | None:
     """Return the owner of a replica's reservations. The CRD has one kind for StatefulSets and the sets of operators."""
-    replica = replica_of(pod)
+    replica = pod.replica
     return Owner(kind="StatefulSet", name=replica.set_name, ordinal=replica.ordinal) if replica else None
 
 
-def _pod_claim_name(pod: JsonObject, claim: JsonObject) -> str:
+def _pod_claim_name(pod: Pod, claim: JsonObject) -> str:
     """Return the claim's name in the pod; empty for the one that the scheduler creates for extended resources."""
     metadata = claim["metadata"]
-    for entry in pod["spec"].get("resourceClaims") or ():
-        if entry.get("resourceClaimName") == metadata["name"]:
-            return str(entry["name"])
+    for entry in pod.claims:
+        if entry.claim_name == metadata["name"]:
+            return entry.name
     # The pod does not name a claim that was generated from a template, but Kubernetes annotates such a claim.
     return str((metadata.get("annotations") or {}).get(_POD_CLAIM_NAME, ""))
 

@@ -15,7 +15,8 @@ from collections.abc import Sequence
 from http import HTTPStatus
 from typing import NamedTuple
 
-from dragoman_addresses.pool._identity import Identity, is_kubevirt, machine_instance, owners
+from dragoman_addresses._pod import OwnerReference, Pod, owner_references
+from dragoman_addresses.pool._identity import Identity, machine_instance
 from dragoman_addresses.pool._pods import find_pod
 from dragoman_addresses.pool._reservations import (
     IPAM_CLAIM,
@@ -29,7 +30,6 @@ from dragoman_addresses.pool._reservations import (
 )
 from dragoman_addresses.pool._waiting import AddressUnavailable
 from dragoman_hookspecs import ApiRefused, AssignAddresses, Cluster, DeviceError, JsonObject, api_path
-from dragoman_kit.pools.replicas import replica_of
 
 API_VERSION = "k8s.cni.cncf.io/v1alpha1"
 IPAM_CLAIMS = f"/apis/{API_VERSION}/ipamclaims"
@@ -66,15 +66,16 @@ def identify(cluster: Cluster, request: AssignAddresses, driver: str) -> Identit
     claim = _read(cluster, namespace, name)
     pool = request.lease.source
     pod = find_pod(cluster, namespace, request.pod_name)
-    if pod is None or pod["metadata"]["uid"] != request.pod_uid:
+    if pod is None or pod.uid != request.pod_uid:
         raise DeviceError(f"pod {namespace}/{request.pod_name} was deleted while its claim was prepared")
 
     # An IPAMClaim that has owners serves only their pods, and one that names a network serves only that network.
-    if owners(claim) and not any(_belongs_to(pod, claim_owner) for claim_owner in owners(claim)):
-        names = " and ".join(f"{claim_owner['kind']} {claim_owner['name']}" for claim_owner in owners(claim))
+    claim_owners = owner_references(claim)
+    if claim_owners and not any(_belongs_to(pod, claim_owner) for claim_owner in claim_owners):
+        names = " and ".join(f"{claim_owner.kind} {claim_owner.name}" for claim_owner in claim_owners)
         raise DeviceError(f"IPAMClaim {name} belongs to {names}, and this pod does not; name another IPAMClaim")
 
-    is_of_kubevirt = any(is_kubevirt(claim_owner, "VirtualMachine") for claim_owner in owners(claim))
+    is_of_kubevirt = any(claim_owner.is_kubevirt("VirtualMachine") for claim_owner in claim_owners)
     network = reference.network or pool
     claim_network = (claim.get("spec") or {}).get("network")
     if claim_network and claim_network != network:
@@ -145,9 +146,7 @@ def is_migration(cluster: Cluster, reservation: Reservation, others: Sequence[Ho
     # The source must be running. A pod that is starting still probes its addresses, and one that is ending or gone is
     # being replaced, not migrated.
     pod = find_pod(cluster, reservation.namespace, source.pod)
-    if pod is None or pod["metadata"]["uid"] != source.pod_uid or "deletionTimestamp" in pod["metadata"]:
-        return False
-    return (pod.get("status") or {}).get("phase") == "Running" and bool(reservation.addresses)
+    return pod is not None and pod.uid == source.pod_uid and pod.is_running and bool(reservation.addresses)
 
 
 def _read(cluster: Cluster, namespace: str, name: str) -> JsonObject:
@@ -165,14 +164,14 @@ def _read(cluster: Cluster, namespace: str, name: str) -> JsonObject:
     return claim
 
 
-def _belongs_to(pod: JsonObject, owner: JsonObject) -> bool:
+def _belongs_to(pod: Pod, owner: OwnerReference) -> bool:
     """Return whether an IPAMClaim's owner is the pod, one of the pod's owners, or the pod's VirtualMachine."""
-    if owner["uid"] in (pod["metadata"]["uid"], *(reference["uid"] for reference in owners(pod))):
+    if owner.uid in (pod.uid, *(reference.uid for reference in pod.owners)):
         return True
 
     # A VirtualMachine owns the claim, and its VirtualMachineInstance, which has the same name, owns the pods.
     instance = machine_instance(pod)
-    return instance is not None and is_kubevirt(owner, "VirtualMachine") and owner["name"] == instance.name
+    return instance is not None and owner.is_kubevirt("VirtualMachine") and owner.name == instance.name
 
 
 def _advice_for_kubevirt(namespace: str, claim: str) -> str:
@@ -188,29 +187,27 @@ def _advice_for_kubevirt(namespace: str, claim: str) -> str:
     )
 
 
-def _adopter(pod: JsonObject) -> str:
+def _adopter(pod: Pod) -> str:
     """Return the workload that is going to adopt a pod from a backup, as far as its name and labels show that."""
-    if (replica := replica_of(pod)) and not replica.is_of_operator:
-        return f"StatefulSet {replica.set_name}"
-    revision = (pod["metadata"].get("labels") or {}).get("pod-template-hash")
-    deployment = pod["metadata"]["name"].rpartition(f"-{revision}-")[0] if revision else ""
+    if pod.replica and not pod.replica.is_of_operator:
+        return f"StatefulSet {pod.replica.set_name}"
+    deployment = pod.name.rpartition(f"-{pod.template_hash}-")[0] if pod.template_hash else ""
     return f"Deployment {deployment}" if deployment else ""
 
 
-def _workload(pod: JsonObject, claim: Owner) -> _Workload:
+def _workload(pod: Pod, claim: Owner) -> _Workload:
     """Return the workload that a pod belongs to. A ReplicaSet counts as its Deployment, which outlasts a rollout."""
-    controller = next((reference for reference in owners(pod) if reference.get("controller")), None)
+    controller = next((reference for reference in pod.owners if reference.is_controller), None)
     if controller is None:
         if adopter := _adopter(pod):
             return _Workload(name=adopter[:_MAX_WORKLOAD_LENGTH], instance="")
         # Pods without any controller have only the IPAMClaim in common, and may migrate into each other.
         return _Workload(name="", instance=claim.uid)
 
-    kind, name = controller["kind"], controller["name"]
-    revision = (pod["metadata"].get("labels") or {}).get("pod-template-hash")
-    if kind == "ReplicaSet" and revision:
-        kind, name = "Deployment", name.removesuffix(f"-{revision}")
-    replicates = controller["apiVersion"] in _REPLICATING or kind == "ReplicationController"
+    kind, name = controller.kind, controller.name
+    if kind == "ReplicaSet" and pod.template_hash:
+        kind, name = "Deployment", name.removesuffix(f"-{pod.template_hash}")
+    replicates = controller.api_version in _REPLICATING or kind == "ReplicationController"
     # The API server does not limit the length of these fields, but the reservation's schema does.
-    instance = "" if replicates else controller["uid"][:_MAX_INSTANCE_LENGTH]
+    instance = "" if replicates else controller.uid[:_MAX_INSTANCE_LENGTH]
     return _Workload(name=f"{kind} {name}"[:_MAX_WORKLOAD_LENGTH], instance=instance)

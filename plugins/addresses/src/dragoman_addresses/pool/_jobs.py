@@ -13,14 +13,14 @@ from typing import NamedTuple
 
 import msgspec
 
+from dragoman_addresses._pod import Pod
 from dragoman_addresses.pool import _fixed
 from dragoman_addresses.pool._matching import LAST_USE
 from dragoman_addresses.pool._pods import find_holder_pod
 from dragoman_addresses.pool._reservations import Reservation
 from dragoman_addresses.pool._workloads import JOB_NAME_LABELS, Workload, is_of_job, workload_of
 from dragoman_addresses.spec import Pool
-from dragoman_hookspecs import Cluster, JsonObject
-from dragoman_kit.json_access import object_at, objects_at
+from dragoman_hookspecs import Cluster
 from dragoman_kit.pools.fixed import Slot, first_match
 
 
@@ -33,11 +33,11 @@ class LastUse(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """The labels of the workload's pod."""
 
     @classmethod
-    def of(cls, pod: JsonObject) -> LastUse:
+    def of(cls, pod: Pod) -> LastUse:
         """Return the record for a pod that takes a reservation."""
         workload = workload_of(pod)
-        labels = object_at(pod, "metadata", "labels") if workload else {}
-        return cls(pod_uid=pod["metadata"]["uid"], workload=workload, labels=labels)
+        labels = pod.labels if workload else {}
+        return cls(pod_uid=pod.uid, workload=workload, labels=labels)
 
     @classmethod
     def read(cls, reservation: Reservation) -> LastUse:
@@ -59,16 +59,15 @@ class Kept(NamedTuple):
         return f"the fixed address {self.slot} is kept for {self.workload}, which has had it last"
 
 
-def may_use_ranges(pool: Pool, pod: JsonObject) -> bool:
+def may_use_ranges(pool: Pool, pod: Pod) -> bool:
     """Return whether an item matches the pod, and the pod is one from which its addresses can be kept."""
     item = _fixed.item_of(pool, pod)
     if item is None or not JOB_NAME_LABELS.isdisjoint(item.spec.pod_labels or ()):
         return False
-    has_owner = bool(objects_at(pod, "metadata", "ownerReferences"))
-    return (is_of_job(pod) or not has_owner) and workload_of(pod) is None
+    return (is_of_job(pod) or not pod.owners) and workload_of(pod) is None
 
 
-def kept_for(pool: Pool, pod: JsonObject, reservations: Iterable[Reservation]) -> Kept | None:
+def kept_for(pool: Pool, pod: Pod, reservations: Iterable[Reservation]) -> Kept | None:
     """Return why the pod would use the ranges if it started now. ``reservations`` may include those of other items."""
     item = _fixed.item_of(pool, pod)
     if item is None or not may_use_ranges(pool, pod):

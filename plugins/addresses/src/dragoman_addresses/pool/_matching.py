@@ -19,8 +19,8 @@ from collections import defaultdict
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from dragoman_addresses._pod import Pod
 from dragoman_addresses.pool._reservations import Reservation
-from dragoman_hookspecs import JsonObject
 from dragoman_kit.generated import annotation
 from dragoman_kit.json_access import text_at
 
@@ -53,10 +53,9 @@ class _Candidate(NamedTuple):
     used_at: str
 
 
-def last_use(pod: JsonObject, link: Link) -> str:
+def last_use(pod: Pod, link: Link) -> str:
     """Return the value of ``LAST_USE``. Its time is the pod's creation, so that only the API server's clock counts."""
-    metadata = pod["metadata"]
-    use = {"podUID": metadata["uid"], "podCreated": metadata["creationTimestamp"]}
+    use = {"podUID": pod.uid, "podCreated": pod.created_at}
     return json.dumps(use | {"link": link.name, "class": link.device_class, "position": link.position})
 
 

@@ -22,8 +22,9 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import NamedTuple
 
+from dragoman_addresses._pod import Pod, PodRef
 from dragoman_addresses.pool import _failover, _fixed
-from dragoman_addresses.pool._pods import PodRef, find_pod, ready_status
+from dragoman_addresses.pool._pods import find_pod
 from dragoman_addresses.pool._reservations import (
     RESERVATIONS,
     SPEC_KEY,
@@ -45,7 +46,6 @@ from dragoman_hookspecs import (
     Cluster,
     Context,
     DragomanError,
-    JsonObject,
     api_path,
 )
 from dragoman_kit.controllers import Informer, WorkQueue, warn
@@ -242,7 +242,7 @@ class Roles:
         now = time.monotonic()
         link.free_since = link.free_since or now
         pod = find_pod(self._cluster, free.namespace, report.pod_name)
-        if pod is None or pod["metadata"]["uid"] != report.pod_uid or "deletionTimestamp" in pod["metadata"]:
+        if pod is None or pod.uid != report.pod_uid or pod.is_terminating:
             return
         remaining_delay = link.free_since + _delay(pod, successor) - now
         if remaining_delay > 0:
@@ -300,10 +300,10 @@ class Roles:
         return pool is not None and _fixed.is_wanted(reservation, pool)
 
 
-def _delay(pod: JsonObject, successor: str) -> float:
+def _delay(pod: Pod, successor: str) -> float:
     """Return for how many seconds a standby leaves a free reservation to the others."""
-    if successor == pod["metadata"]["uid"]:
+    if successor == pod.uid:
         return 0.0
     for_successor = _SUCCESSOR_DELAY if successor else 0.0
-    for_ready_pods = 0.0 if ready_status(pod) == "True" else _UNREADY_DELAY
+    for_ready_pods = 0.0 if pod.ready_status == "True" else _UNREADY_DELAY
     return for_successor + for_ready_pods

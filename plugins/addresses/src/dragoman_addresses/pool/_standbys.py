@@ -6,6 +6,7 @@ A standby writes nothing, so any number can start. ``_roles`` takes the reservat
 import threading
 from dataclasses import replace
 
+from dragoman_addresses._pod import Pod
 from dragoman_addresses.pool import _fixed, _standby_rules, _workloads
 from dragoman_addresses.pool._choices import Choices
 from dragoman_addresses.pool._identity import Identity
@@ -15,7 +16,7 @@ from dragoman_addresses.pool._roles import NO_ROLE_KEY, Roles
 from dragoman_addresses.pool._stable import StableAddresses
 from dragoman_addresses.pool._waiting import AddressHeld, AddressUnavailable
 from dragoman_addresses.spec import Pool
-from dragoman_hookspecs import AddressRole, AssignAddresses, AssignedAddresses, Cluster, JsonObject
+from dragoman_hookspecs import AddressRole, AssignAddresses, AssignedAddresses, Cluster
 from dragoman_kit.pools import ipset, kinds
 from dragoman_kit.pools.fixed import Slot
 
@@ -121,7 +122,7 @@ class Standbys:
     def _ipvlan_obstacle(self, request: AssignAddresses, holder: Holder) -> str:
         return _standby_rules.IPVLAN_ON_SAME_NODE if _is_ipvlan(request) and holder.node == self._node else ""
 
-    def _is_rolling_update(self, stored: Reservation, holder: Holder, pod: JsonObject) -> bool:
+    def _is_rolling_update(self, stored: Reservation, holder: Holder, pod: Pod) -> bool:
         old = find_holder_pod(self._cluster, stored.namespace, holder)
         return old is not None and _workloads.is_replaced_by(old, pod)
 
@@ -148,7 +149,7 @@ def _addresses(slot: Slot, stored: Reservation, pool: Pool) -> list[int] | None:
     return [by_family[family] for family in pool.usable] if by_family.keys() >= pool.usable.keys() else None
 
 
-def _obstacle(request: AssignAddresses, identity: Identity, pod: JsonObject) -> str:
+def _obstacle(request: AssignAddresses, identity: Identity, pod: Pod) -> str:
     """Return why the link cannot be a standby, or ""."""
     assert identity.fixed is not None
     parameters = request.allocation.parameters

@@ -16,17 +16,17 @@ import time
 from collections.abc import Callable, Collection, Iterable, Sequence
 from http import HTTPStatus
 
+from dragoman_addresses._pod import Pod
 from dragoman_addresses.pool._entry_watch import EntryWatch, Interest, Reading
 from dragoman_addresses.pool._ip_pools import IpPool, IpPoolReader, container_id, plain_subnets, range_name
 from dragoman_addresses.pool._overlapping import API_VERSION, OverlappingReservation, OverlappingReservations
 from dragoman_addresses.pool._pods import find_pod
 from dragoman_addresses.pool.blocks import holder_label
 from dragoman_addresses.spec import Pool
-from dragoman_hookspecs import ApiRefused, Cluster, DeviceError, JsonObject, Problem, api_path
+from dragoman_hookspecs import ApiRefused, Cluster, DeviceError, Problem, api_path
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
 
-_NETWORK_STATUS = "k8s.v1.cni.cncf.io/network-status"
 _GRANT = "set the chart value plugins.addresses.writeWhereabouts=true, or apply this release's RBAC rules"
 _ATTEMPTS = 25
 _PAUSE_STEP_SECONDS = 0.02
@@ -353,14 +353,13 @@ def _reservations(pool: Pool, shared: Iterable[IpPool], addresses: Collection[in
     ]
 
 
-def _may_have(pod: JsonObject, address: int) -> bool:
+def _may_have(pod: Pod, address: int) -> bool:
     """Return whether the pod that an entry of whereabouts names may really have that address.
 
     A stale entry can name a StatefulSet's pod that has since moved to Dragoman. Such a pod has ResourceClaims, and its
     network status does not show the address.
     """
-    status = (pod["metadata"].get("annotations") or {}).get(_NETWORK_STATUS, "")
-    return f'"{ipset.ip(address)}"' in status or not (pod.get("spec") or {}).get("resourceClaims")
+    return f'"{ipset.ip(address)}"' in pod.network_status or not pod.claims
 
 
 def _duplicate(address: int) -> Problem:

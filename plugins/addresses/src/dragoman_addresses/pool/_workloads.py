@@ -4,9 +4,7 @@ import re
 
 import msgspec
 
-from dragoman_hookspecs import JsonObject
-from dragoman_kit.json_access import object_at, objects_at, text_at
-from dragoman_kit.pools.replicas import replica_of
+from dragoman_addresses._pod import Pod
 
 JOB_NAME_LABELS = frozenset(("job-name", "batch.kubernetes.io/job-name"))
 _GENERATED_NAME = re.compile("(.+)-[^-aeiou]{5}")
@@ -23,78 +21,64 @@ class Workload(msgspec.Struct, frozen=True):
         return f"{self.kind} {self.name}"
 
 
-def workload_of(pod: JsonObject) -> Workload | None:
+def workload_of(pod: Pod) -> Workload | None:
     """Return the workload that owns a pod, or that is going to adopt it after a restore from a backup."""
-    if replica := replica_of(pod):
-        return Workload("StatefulSet", replica.set_name)
+    if pod.replica:
+        return Workload("StatefulSet", pod.replica.set_name)
 
-    owners = objects_at(pod, "metadata", "ownerReferences")
-    for owner in owners:
-        kind, name = text_at(owner, "kind"), text_at(owner, "name")
-        if kind == "ReplicaSet" and (deployment := _deployment_name(pod, name)):
+    for owner in pod.owners:
+        if owner.kind == "ReplicaSet" and (deployment := _deployment_name(pod, owner.name)):
             return Workload("Deployment", deployment)
-        if kind in ("ReplicaSet", "DaemonSet"):
-            return Workload(kind, name)
+        if owner.kind in ("ReplicaSet", "DaemonSet"):
+            return Workload(owner.kind, owner.name)
 
     # A restore drops the owner references, but keeps the pod's name and labels.
-    if not owners and (generated := _GENERATED_NAME.fullmatch(text_at(pod, "metadata", "name"))):
+    if not pod.owners and (generated := _GENERATED_NAME.fullmatch(pod.name)):
         if deployment := _deployment_name(pod, generated[1]):
             return Workload("Deployment", deployment)
-        if "pod-template-generation" in object_at(pod, "metadata", "labels"):
+        if "pod-template-generation" in pod.labels:
             return Workload("DaemonSet", generated[1])
     return None
 
 
-def is_of_job(pod: JsonObject) -> bool:
+def is_of_job(pod: Pod) -> bool:
     """Return whether a Job owns the pod."""
-    return bool(_owner_name(pod, "Job"))
+    return bool(pod.owner_name("Job"))
 
 
-def deployment_of(pod: JsonObject) -> str:
+def deployment_of(pod: Pod) -> str:
     """Return the name of the Deployment whose ReplicaSet owns the pod, or ""."""
-    return _deployment_name(pod, _owner_name(pod, "ReplicaSet"))
+    return _deployment_name(pod, pod.owner_name("ReplicaSet"))
 
 
-def is_replaced_by(old: JsonObject, pod: JsonObject) -> bool:
+def is_replaced_by(old: Pod, pod: Pod) -> bool:
     """Return whether a Deployment's rolling update may keep ``old`` until ``pod`` is ready."""
     deployment = deployment_of(pod)
-    if not deployment or "deletionTimestamp" in old["metadata"]:
+    if not deployment or old.is_terminating:
         return False
-    return deployment_of(old) == deployment and _template_hash(old) != _template_hash(pod)
+    return deployment_of(old) == deployment and old.template_hash != pod.template_hash
 
 
-def is_old_pod(old: JsonObject, pod: JsonObject) -> bool:
+def is_old_pod(old: Pod, pod: Pod) -> bool:
     """Return whether ``pod`` is to replace ``old``, which is not ending yet, in a Deployment or a DaemonSet."""
-    if text_at(old, "metadata", "namespace") != text_at(pod, "metadata", "namespace"):
-        return False
-    if object_at(old, "metadata").get("deletionTimestamp"):
+    if old.namespace != pod.namespace or old.is_terminating:
         return False
     # A DaemonSet has two pods on one node only during an update with maxSurge.
-    if daemon_set := _owner_name(pod, "DaemonSet"):
-        is_on_same_node = text_at(old, "spec", "nodeName") == text_at(pod, "spec", "nodeName")
-        return is_on_same_node and _owner_name(old, "DaemonSet") == daemon_set
+    if daemon_set := pod.owner_name("DaemonSet"):
+        return old.node == pod.node and old.owner_name("DaemonSet") == daemon_set
     return is_replaced_by(old, pod)
 
 
-def end_old_pod_first(pod: JsonObject) -> str:
+def end_old_pod_first(pod: Pod) -> str:
     """Return the advice that makes a pod's workload end an old pod before it starts a new one."""
     workload = workload_of(pod) or "its workload"
-    if _owner_name(pod, "DaemonSet"):
+    if pod.owner_name("DaemonSet"):
         return f"set maxSurge to 0 and maxUnavailable to 1 in {workload}"
     return f"set strategy: Recreate (spec.strategy.type, without rollingUpdate) in {workload}"
 
 
-def _owner_name(pod: JsonObject, kind: str) -> str:
-    owners = objects_at(pod, "metadata", "ownerReferences")
-    return next((text_at(owner, "name") for owner in owners if owner.get("kind") == kind), "")
-
-
-def _template_hash(pod: JsonObject) -> str:
-    return text_at(pod, "metadata", "labels", "pod-template-hash")
-
-
-def _deployment_name(pod: JsonObject, replica_set: str) -> str:
+def _deployment_name(pod: Pod, replica_set: str) -> str:
     """Return ``web`` for the ReplicaSet ``web-5d4f`` if that is the pod's template hash, and otherwise ""."""
-    template_hash = _template_hash(pod)
-    is_of_deployment = template_hash and replica_set.endswith(f"-{template_hash}")
-    return replica_set.removesuffix(f"-{template_hash}") if is_of_deployment else ""
+    suffix = f"-{pod.template_hash}"
+    is_of_deployment = pod.template_hash and replica_set.endswith(suffix)
+    return replica_set.removesuffix(suffix) if is_of_deployment else ""

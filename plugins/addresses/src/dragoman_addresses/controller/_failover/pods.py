@@ -8,11 +8,11 @@ import threading
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from dragoman_addresses.pool._pods import PodRef, find_pod, has_ended, ready_status
+from dragoman_addresses._pod import Pod, PodRef
+from dragoman_addresses.pool._pods import find_pod
 from dragoman_addresses.pool.cache import ANY_REFUSAL
-from dragoman_hookspecs import Cluster, JsonObject, api_path
+from dragoman_hookspecs import Cluster, api_path
 from dragoman_kit.controllers import Informer
-from dragoman_kit.json_access import object_at, objects_at, text_at
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -26,18 +26,15 @@ class PodState:
     created: str = ""
 
     @classmethod
-    def of(cls, body: JsonObject | None, uid: str) -> PodState:
-        """Read the pod with this UID from the object that has its name."""
-        if body is None or body["metadata"]["uid"] != uid or has_ended(body):
+    def of(cls, pod: Pod | None, uid: str) -> PodState:
+        """Return the state of the pod with this UID, given the pod that has its name now."""
+        if pod is None or pod.uid != uid or pod.has_ended:
             return cls()
-
-        is_terminating = "deletionTimestamp" in body["metadata"]
-        restarted = (each for each in objects_at(body, "status", "containerStatuses") if each.get("restartCount"))
         return cls(
-            is_ready=ready_status(body) == "True" and not is_terminating,
-            is_terminating=is_terminating,
-            is_crashing=any("running" not in object_at(container, "state") for container in restarted),
-            created=text_at(body, "metadata", "creationTimestamp"),
+            is_ready=pod.ready_status == "True" and not pod.is_terminating,
+            is_terminating=pod.is_terminating,
+            is_crashing=pod.is_crashing,
+            created=pod.created_at,
         )
 
 
@@ -88,7 +85,7 @@ class HolderPods:
         informer = Informer(
             self._cluster,
             api_path("/api/v1/namespaces", pod.namespace, "pods", fields={"metadata.name": pod.name}),
-            transform=lambda body: PodState.of(body, pod.uid),
+            transform=lambda body: PodState.of(Pod.of(body), pod.uid),
             on_change=lambda *_: self._changed(reservation),
             tolerate=ANY_REFUSAL,
         )

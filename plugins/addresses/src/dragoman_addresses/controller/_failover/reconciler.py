@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 
 from prometheus_client import Metric
 
+from dragoman_addresses._pod import PodRef
 from dragoman_addresses.controller._failover import rules
 from dragoman_addresses.controller._failover.pods import HolderPods, read_pod
 from dragoman_addresses.controller._failover.reports import Reports
@@ -19,7 +20,6 @@ from dragoman_addresses.controller._link_roles import FixedLink, fixed_links, li
 from dragoman_addresses.controller._shutdown import read_node
 from dragoman_addresses.controller._watches import ClaimRecord, NodeRecord, PoolRecord, Watches, pool_of
 from dragoman_addresses.pool import _failover, _fixed
-from dragoman_addresses.pool._pods import PodRef
 from dragoman_addresses.pool._reservations import FIXED, Reservation, find_claim
 from dragoman_hookspecs import Cluster, Context
 from dragoman_kit.controllers import Index, WorkQueue

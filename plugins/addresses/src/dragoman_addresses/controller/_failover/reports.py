@@ -8,9 +8,9 @@ from collections.abc import Iterable, Iterator
 from prometheus_client import Metric
 from prometheus_client.core import CounterMetricFamily
 
+from dragoman_addresses._pod import PodRef
 from dragoman_addresses.controller._failover.rules import Cause
 from dragoman_addresses.controller._link_roles import FixedLink
-from dragoman_addresses.pool._pods import PodRef
 from dragoman_addresses.pool._reservations import Reservation
 from dragoman_hookspecs import Cluster, DragomanError
 from dragoman_kit.controllers import record_event
