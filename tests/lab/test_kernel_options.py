@@ -121,7 +121,7 @@ REQUESTS = {
     "sch_ingress": ("NET_SCH_INGRESS", limit_ingress),
     "cls_u32": ("NET_CLS_U32", limit_ingress),
     "act_mirred": ("NET_ACT_MIRRED", limit_ingress),
-    "cls_bpf": ("NET_CLS_BPF", lambda netlink, link: _spoof_check.install(netlink, link.index, link.mac)),
+    "cls_bpf": ("NET_CLS_BPF", lambda netlink, link: _spoof_check.install(netlink, link.index, [link.mac])),
     "8021q": ("VLAN_8021Q", lambda netlink, link: netlink.add_link("v7", "vlan", link=link.index, vlan_id=7)),
     "vrf": ("NET_VRF", lambda netlink, _: netlink.add_link("red", "vrf", vrf_table=7)),
 }
