@@ -50,14 +50,14 @@ AREAS = {
     ),
     "addresses": Area(
         sources=(
-            "dragoman_addresses/ipset.py",
+            "dragoman_kit/pools/ipset.py",
             *(
                 f"dragoman_addresses/pool/{name}.py"
                 for name in ("allocator", "blocks", "_known", "_requested", "_whereabouts", "_overlapping")
             ),
         ),
         tests=(
-            "plugins/addresses/tests/test_ipset.py",
+            "core/kit/tests/pools/test_ipset.py",
             "plugins/addresses/tests/pool",
             "--ignore=plugins/addresses/tests/pool/test_provider.py",
             "plugins/addresses/tests/integration/test_beside_whereabouts.py",
