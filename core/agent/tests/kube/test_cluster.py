@@ -70,6 +70,21 @@ async def test_an_outage_is_not_a_rejection(clock: VirtualClock) -> None:
     assert not isinstance(away.value, ApiRefused)
 
 
+@pytest.mark.timeout(60)
+def test_a_call_fails_while_the_loop_of_a_closed_client_is_ending(clock: VirtualClock) -> None:
+    async def closed_cluster() -> Cluster:
+        async with ApiServer() as server, KubeClient(Access(server=server.url)) as client:
+            return KubeCluster(client, clock, asyncio.get_running_loop(), manager="tests")
+
+    # Inside this block, the loop still accepts work, but never runs again.
+    with asyncio.Runner() as runner:
+        cluster = runner.run(closed_cluster())
+        with pytest.raises(DragomanError, match="was closed"):
+            cluster.list(CLASSES)
+        with pytest.raises(DragomanError, match="was closed"):
+            cluster.watch(CLASSES, print, threading.Event())
+
+
 async def test_a_list_returns_all_objects_and_its_version(server: ApiServer, client: KubeClient) -> None:
     for number in range(7):
         server.create(device_class(f"c{number}"))

@@ -29,7 +29,7 @@ class KubeCluster:
     """Implements ``dragoman_hookspecs.Cluster``. Call it from any thread except that of the event loop.
 
     ``manager`` is the field manager of its writes. ``wait_policy`` reports slow requests. Raises ``ServerUnavailable``
-    once the loop has ended.
+    once the client is closed or the loop has ended.
     """
 
     def __init__(
@@ -134,11 +134,13 @@ class KubeCluster:
         return interruptible_result(self._submit(reported()))
 
     def _submit[T](self, work: Coroutine[Any, Any, T]) -> Future[T]:
-        """Start ``work`` on the event loop. If that has ended, close it, so that Python does not warn of it."""
+        """Start ``work`` on the event loop. Raises ``ServerUnavailable`` if the client or the loop is closed."""
         try:
-            return asyncio.run_coroutine_threadsafe(work, self._loop)
-        except RuntimeError as error:
-            work.close()
+            # A loop that is ending accepts work, but never runs it. Its client is closed by then.
+            with self._client.kept_open():
+                return asyncio.run_coroutine_threadsafe(work, self._loop)
+        except (ServerUnavailable, RuntimeError) as error:
+            work.close()  # Otherwise Python warns that it was never awaited.
             raise ServerUnavailable("the connection to the API server was closed") from error
 
 

@@ -8,7 +8,8 @@ import json
 import re
 import threading
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
 from datetime import UTC, datetime
 from email.utils import parsedate_to_datetime
 from functools import partial
@@ -75,7 +76,7 @@ class KubeClient:
         self._threads = DaemonThreads("kube", threads)
         self._streams: set[WatchStream] = set()
         self._lock = threading.Lock()
-        """Protects ``requests``, which several threads increment."""
+        """Protects ``requests``, which several threads increment, and delays the closing for ``kept_open``."""
         self._closed = False
         self.requests = 0
         """How many requests were sent."""
@@ -109,11 +110,20 @@ class KubeClient:
 
     async def aclose(self) -> None:
         """Stop watches and threads and close idle connections, without waiting for running requests."""
-        self._closed = True
+        with self._lock:
+            self._closed = True
         for stream in tuple(self._streams):
             stream.stop()
         self._threads.close()
         self.drop_idle_connections()
+
+    @contextmanager
+    def kept_open(self) -> Iterator[None]:
+        """Delay ``aclose`` during a short block in any thread. Raises ``ServerUnavailable`` if the client is closed."""
+        with self._lock:
+            if self._closed:
+                raise ServerUnavailable("the connection to the API server was closed")
+            yield
 
     def drop_idle_connections(self) -> None:
         """Close the idle connections, after a server has not answered. Each of them would cost another timeout."""
