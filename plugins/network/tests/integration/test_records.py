@@ -77,6 +77,7 @@ async def test_a_service_that_comes_and_goes_is_no_edit_and_writes_no_other_pool
         await until_skipped(world, "192.0.2.240-192.0.2.241")
         world.api.delete("services", "ingress", "default")
         await until_skipped(world)
+        await world.until(lambda: len(written) >= 2)  # The client notes a write after the server has stored it.
 
     assert [pool["metadata"]["name"] for pool in written] == ["lan", "lan"]
     assert (versions(world), world.find("addresspools")["metadata"]["annotations"]) == (before, annotations)
