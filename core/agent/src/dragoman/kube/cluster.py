@@ -28,8 +28,8 @@ _POLL_SECONDS: Final = 0.2
 class KubeCluster:
     """Implements ``dragoman_hookspecs.Cluster``. Call it from any thread except that of the event loop.
 
-    ``manager`` is the field manager of its writes. ``wait_policy`` reports slow requests. Raises ``ServerUnavailable``
-    once the client is closed or the loop has ended.
+    ``manager`` is the field manager of its writes. ``wait_policy`` reports slow requests. A request that starts after
+    the client or the loop is closed raises ``ServerUnavailable``. One that is running may be cancelled instead.
     """
 
     def __init__(

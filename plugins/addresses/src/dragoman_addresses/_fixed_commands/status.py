@@ -72,10 +72,12 @@ def _pods_by_pool(request: ExplainStatus, pools: Mapping[str, Pool]) -> dict[str
 
     members: defaultdict[str, list[_PoolPod]] = defaultdict(list)
     for namespace in sorted({own[0].namespace for own in by_pod.values()}):
-        for pod in map(Pod.of, request.objects.list(PODS, namespace) or ()):
+        bodies = request.objects.list(PODS, namespace) or ()
+        with_addresses = (body for body in bodies if text_at(body, "metadata", "uid") in by_pod)
+        for pod in map(Pod.of, with_addresses):
             if pod.uid in unreported or pod.has_ended or pod.is_terminating:
                 continue
-            of_pod = by_pod.get(pod.uid, ())
+            of_pod = by_pod[pod.uid]
             for name in sorted({usage.pool for usage in of_pod if usage.live}):
                 members[name].append(_PoolPod(pod, of_pod))
     return members

@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from dragoman_addresses._pod import OwnerReference, Pod, owner_references
 from dragoman_addresses.pool._identity import Identity, machine_instance
-from dragoman_addresses.pool._pods import find_pod
+from dragoman_addresses.pool._pods import find_holder_pod, find_pod
 from dragoman_addresses.pool._reservations import (
     IPAM_CLAIM,
     RESERVATIONS,
@@ -145,8 +145,8 @@ def is_migration(cluster: Cluster, reservation: Reservation, others: Sequence[Ho
 
     # The source must be running. A pod that is starting still probes its addresses, and one that is ending or gone is
     # being replaced, not migrated.
-    pod = find_pod(cluster, reservation.namespace, source.pod)
-    return pod is not None and pod.uid == source.pod_uid and pod.is_running and bool(reservation.addresses)
+    pod = find_holder_pod(cluster, reservation.namespace, source)
+    return pod is not None and pod.is_running and bool(reservation.addresses)
 
 
 def _read(cluster: Cluster, namespace: str, name: str) -> JsonObject:
