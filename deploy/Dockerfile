@@ -1,6 +1,6 @@
 # The agent, the controller and the command line. From the root of the repository:
 #
-#   docker build --file deploy/Dockerfile --tag dragoman:0.1.10 .
+#   docker build --file deploy/Dockerfile --tag dragoman:0.1.11 .
 
 # Any glibc image with a shell, libstdc++, Python 3.15 or newer and pip. For network policy, it also needs nft or apt-get.
 # A plugin's image with compiled wheels works only with the Python that it was built for.

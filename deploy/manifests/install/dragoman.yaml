@@ -75,7 +75,7 @@ spec:
       - operator: Exists
       containers:
         - name: agent
-          image: "dragoman:0.1.10"
+          image: "dragoman:0.1.11"
           imagePullPolicy: IfNotPresent
           args: [agent]
           env:
@@ -223,7 +223,7 @@ spec:
         tolerationSeconds: 10
       containers:
         - name: controller
-          image: "dragoman:0.1.10"
+          image: "dragoman:0.1.11"
           imagePullPolicy: IfNotPresent
           args: [controller, "--listen=:8080"]
           env:

@@ -1,5 +1,5 @@
 # The plugin's image holds its wheels, which the chart copies out with `cp`.
-ARG DRAGOMAN=dragoman:0.1.10
+ARG DRAGOMAN=dragoman:0.1.11
 ARG BASE=docker.io/library/busybox:1.37
 
 FROM ${DRAGOMAN} AS build
