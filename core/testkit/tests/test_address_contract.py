@@ -1,5 +1,7 @@
 """The contract suite for address providers passes a correct provider and catches each kind of mistake."""
 
+from dataclasses import replace
+
 import pytest
 
 from dragoman_hookspecs import AddressProvider, AssignedAddresses, DeviceError, hookimpl
@@ -53,21 +55,56 @@ class ReleasesByAddress(Files):
         self.drop(lambda file: assigned and f"{file.name}/24" in assigned.addresses)
 
 
+class Terse(Files):
+    @hookimpl
+    def assign_addresses(self, request):
+        try:
+            return super().assign_addresses(request)
+        except DeviceError:
+            raise DeviceError("no") from None
+
+
+class Crashes(Files):
+    @hookimpl
+    def assign_addresses(self, request):
+        raise KeyError(request.lease.source)
+
+
 class TestFiles(AddressProviderContract):
     descriptor = AddressProvider(type="files", settings_key="files", create=Files)
     source = "three"
     capacity = 3
 
     @pytest.mark.parametrize(
-        ("broken", "test"),
+        ("broken", "test", "rule"),
         [
-            (Forgets, "test_leases_survive_a_restart_and_can_then_be_released"),
-            (Leaks, "test_recovery_releases_what_no_lease_names"),
-            (ReleasesByAddress, "test_a_repeated_release_does_not_free_the_next_holder"),
-            (ReleasesByAddress, "test_an_assignment_whose_answer_was_lost_is_released"),
+            (Forgets, "test_leases_survive_a_restart_and_can_then_be_released", "must keep the addresses.*twice"),
+            (Leaks, "test_recovery_releases_what_no_lease_names", "must release this node's.*only 1 of 3 leases"),
+            (ReleasesByAddress, "test_a_repeated_release_does_not_free_the_next_holder", "a repeated release"),
+            (ReleasesByAddress, "test_an_assignment_whose_answer_was_lost_is_released", "by lease.id"),
+            (Terse, "test_an_exhausted_source_is_refused_by_name", "must name that source.*'three' is not in 'no'"),
+            (Terse, "test_an_unknown_source_is_refused_by_name", "unknown source must name that source"),
+            (Crashes, "test_an_unknown_source_is_refused_by_name", "must raise DeviceError.*KeyError"),
         ],
     )
-    def test_a_broken_provider_fails(self, restart, broken, test):
+    def test_a_broken_provider_fails_with_the_rule(self, restart, broken, test, rule):
         self.descriptor = AddressProvider(type="files", settings_key="files", create=broken)
-        with pytest.raises((AssertionError, DeviceError, pytest.fail.Exception)):
+        with pytest.raises(AssertionError, match=rule):
             getattr(self, test)(restart)
+
+    def test_a_terse_message_fails_no_test_of_another_rule(self, restart):
+        self.descriptor = AddressProvider(type="files", settings_key="files", create=Terse)
+        assert len(self.fill(restart([]))) == 3
+
+    def test_a_provider_that_recovers_for_all_nodes_fails(self, restart, tmp_path, tmp_path_factory, settings):
+        def create(context, settings):
+            return Files(replace(context, state_dir=tmp_path), settings)
+
+        self.descriptor = AddressProvider(type="files", settings_key="files", create=create)
+        with pytest.raises(AssertionError, match="must not release the addresses of another node"):
+            self.test_recovery_keeps_the_leases_of_other_nodes(restart, tmp_path_factory, settings, None)
+
+
+def test_settings_that_are_no_fixture_are_refused():
+    with pytest.raises(TypeError, match=r"Mine\.settings must be a method with the decorator @pytest\.fixture"):
+        type("Mine", (AddressProviderContract,), {"settings": lambda _: None})

@@ -5,6 +5,8 @@ class TestMine(AddressProviderContract):
     source = "storage"
     capacity = 5
 
+A failed test names the rule that the provider has broken.
+
 A *source* is what a claim names in ``addressFrom``, such as an address pool. A *lease* is the record of the addresses
 that one device of a claim has got.
 """
@@ -37,6 +39,21 @@ from dragoman_hookspecs import (
 from dragoman_testkit.bench import Bench, durable
 
 _CLAIM_NUMBERS = itertools.count()
+_OWN_ADDRESSES = "assign_addresses must give each lease addresses of its own, until the source is exhausted"
+
+
+class BrokenRule(AssertionError):
+    """A provider has broken the contract. The message has the rule, and then what was observed."""
+
+
+@contextlib.contextmanager
+def _rule(text: str) -> Iterator[None]:
+    """Report any failure in the block as a breach of this rule."""
+    try:
+        yield
+    except Exception as error:
+        observed = str(error) if isinstance(error, AssertionError) else f"{type(error).__name__}: {error}"
+        raise BrokenRule(f"{text}. Observed: {observed}") from error
 
 
 class RunningProvider:
@@ -76,9 +93,29 @@ class RunningProvider:
         assert isinstance(assigned, AssignedAddresses), f"assign_addresses returned {type(assigned).__name__}"
         return replace(request.lease, assigned=replace(assigned, state=durable(assigned.state)))
 
+    def refusal(self, source: str | None = None) -> str:
+        """Return the message of an assignment that must fail, after the release with which the agent follows it."""
+        request = self.request(source)
+        try:
+            lease = self.assign(request)
+        except DragomanError as error:
+            self.release(request.lease)
+            return str(error)
+        raise AssertionError(f"one more lease got {_hosts([lease])} from {request.lease.source}, instead of an error")
+
     def release(self, lease: AddressLease) -> None:
         """Release a lease."""
         self.call("release_addresses", ReleaseAddresses(lease=lease))
+
+
+def _hosts(leases: Sequence[AddressLease]) -> list[str]:
+    """Return the leases' addresses without their prefix lengths."""
+    return [address.partition("/")[0] for lease in leases if lease.assigned for address in lease.assigned.addresses]
+
+
+def _context(node: str, folder: Path, cluster: Cluster | None) -> Context:
+    context = Context(node_name=node, driver_name="net.example.com", state_dir=folder, cdi_dir=folder)
+    return context if cluster is None else replace(context, cluster=cluster)
 
 
 type Restart = Callable[[Sequence[AddressLease]], RunningProvider]
@@ -95,6 +132,13 @@ class AddressProviderContract:
     source: ClassVar[str]
     capacity: ClassVar[int]
 
+    def __init_subclass__(cls) -> None:
+        super().__init_subclass__()
+        # In the suite for managers ``settings`` is a plain method. Here pytest would only report a missing fixture.
+        for name in ("settings", "cluster"):
+            if name in vars(cls) and not isinstance(vars(cls)[name], type(vars(AddressProviderContract)[name])):
+                raise TypeError(f"{cls.__name__}.{name} must be a method with the decorator @pytest.fixture")
+
     @pytest.fixture
     def settings(self) -> object:
         """The provider's settings."""
@@ -108,9 +152,7 @@ class AddressProviderContract:
     @pytest.fixture
     def restart(self, tmp_path: Path, settings: object, cluster: Cluster | None) -> Iterator[Restart]:
         """A function that replaces the provider object and recovers it with the given leases."""
-        context = Context(node_name="node-1", driver_name="net.example.com", state_dir=tmp_path, cdi_dir=tmp_path)
-        if cluster is not None:
-            context = replace(context, cluster=cluster)
+        context = _context("node-1", tmp_path, cluster)
         with contextlib.ExitStack() as running:
 
             def start(leases: Sequence[AddressLease]) -> RunningProvider:
@@ -127,68 +169,115 @@ class AddressProviderContract:
 
         This fails if the source has lost an address, assigns one twice, or serves more than its capacity.
         """
-        leases = [*held, *(provider.assign() for _ in range(self.capacity - len(held)))]
-        addresses = []
-        for lease in leases:
-            if lease.assigned:
-                addresses += [address.partition("/")[0] for address in lease.assigned.addresses]
-        assert len(set(addresses)) == len(addresses), f"an address was assigned twice: {sorted(addresses)}"
+        leases = list(held)
+        while len(leases) < self.capacity:
+            try:
+                leases.append(provider.assign())
+            except DragomanError as error:
+                raise AssertionError(f"only {len(leases)} of {self.capacity} leases got addresses: {error}") from error
 
-        extra = provider.request()
-        with pytest.raises(DragomanError, match=self.source):
-            provider.assign(extra)
-        provider.release(extra.lease)
+        hosts = _hosts(leases)
+        if len(set(hosts)) < len(hosts):
+            raise AssertionError(f"an address was assigned twice: {sorted(hosts)}")
+        provider.refusal()
         return leases
 
     def test_every_lease_gets_valid_addresses_of_its_own(self, restart: Restart) -> None:
-        """The exhausted source is named in the error."""
-        for lease in self.fill(restart([])):
-            assert lease.assigned is not None
-            # Each rule returns what is wrong with a value, or None.
-            assert {rules.interface_address(address) for address in lease.assigned.addresses} == {None}
-            assert not any(rules.route_destination(route.destination) for route in lease.assigned.routes)
+        """The agent puts them on the link as they are."""
+        with _rule(_OWN_ADDRESSES):
+            leases = self.fill(restart([]))
+        with _rule("assign_addresses must return valid routes, and addresses with a prefix length"):
+            for lease in leases:
+                assert lease.assigned is not None
+                assert lease.assigned.addresses, "a lease got no address"
+                # Each of these functions returns what is wrong with a value, or None.
+                errors = [rules.interface_address(address) for address in lease.assigned.addresses]
+                errors += [rules.route_destination(route.destination) for route in lease.assigned.routes]
+                if any(errors):
+                    raise AssertionError("; ".join(filter(None, errors)))
+
+    def test_an_exhausted_source_is_refused_by_name(self, restart: Restart) -> None:
+        """The message becomes the pod's event, and the agent does not add the source to it."""
+        with _rule(_OWN_ADDRESSES):
+            provider = restart([])
+            self.fill(provider)
+        with _rule("the error for an exhausted source must name that source"):
+            _expect_name(self.source, provider.refusal())
 
     def test_a_repeated_release_does_not_free_the_next_holder(self, restart: Restart) -> None:
         """The agent repeats a release when it was killed before it could record it."""
-        provider = restart([])
-        first, *others = self.fill(provider)
-        provider.release(first)
-        leases = self.fill(provider, others)
-        provider.release(first)
-        self.fill(provider, leases)
+        with _rule(_OWN_ADDRESSES):
+            provider = restart([])
+            first, *others = self.fill(provider)
+        with _rule("release_addresses must make the lease's addresses available again"):
+            provider.release(first)
+            leases = self.fill(provider, others)
+        with _rule("a repeated release_addresses must succeed, and not free an address that another lease has got"):
+            provider.release(first)
+            self.fill(provider, leases)
 
     def test_a_release_without_an_assignment_succeeds(self, restart: Restart) -> None:
         """The agent can be killed between its ledger row and the call."""
-        provider = restart([])
-        held = provider.assign()
-        provider.release(provider.request().lease)
-        self.fill(provider, [held])
+        with _rule(_OWN_ADDRESSES):
+            provider = restart([])
+            held = provider.assign()
+        with _rule("release_addresses must succeed for an unknown lease, and free nothing"):
+            provider.release(provider.request().lease)
+            self.fill(provider, [held])
 
     def test_leases_survive_a_restart_and_can_then_be_released(self, restart: Restart) -> None:
         """The new object knows only what it is shown and what the old one stored."""
-        provider = restart([])
-        held = [provider.assign(), provider.assign()]
-        provider = restart(held)
-        for lease in self.fill(provider, held):
-            provider.release(lease)
-        self.fill(provider)
+        with _rule(_OWN_ADDRESSES):
+            provider = restart([])
+            held = [provider.assign(), provider.assign()]
+        with _rule("recover_addresses must keep the addresses of the given leases"):
+            provider = restart(held)
+            leases = self.fill(provider, held)
+        with _rule("release_addresses must free a lease that was assigned before a restart"):
+            for lease in leases:
+                provider.release(lease)
+            self.fill(provider)
 
     def test_an_assignment_whose_answer_was_lost_is_released(self, restart: Restart) -> None:
         """The agent can be killed between the call and storing its answer."""
-        interrupted = replace(restart([]).assign(), assigned=None)
-        provider = restart([interrupted])
-        provider.release(interrupted)
-        self.fill(provider)
+        with _rule(_OWN_ADDRESSES):
+            interrupted = replace(restart([]).assign(), assigned=None)
+        with _rule("release_addresses must find the addresses by lease.id, because lease.assigned may be None"):
+            provider = restart([interrupted])
+            provider.release(interrupted)
+            self.fill(provider)
 
     def test_recovery_releases_what_no_lease_names(self, restart: Restart) -> None:
         """Claims can end while the provider is not loaded, or with a lost ledger."""
-        kept, *_ = self.fill(restart([]))
-        self.fill(restart([kept]), [kept])
+        with _rule(_OWN_ADDRESSES):
+            kept, *_ = self.fill(restart([]))
+        with _rule("recover_addresses must release this node's addresses, except those of the given leases"):
+            self.fill(restart([kept]), [kept])
+
+    def test_recovery_keeps_the_leases_of_other_nodes(
+        self, restart: Restart, tmp_path_factory: pytest.TempPathFactory, settings: object, cluster: Cluster | None
+    ) -> None:
+        """Each agent is shown only its own node's leases."""
+        with _rule(_OWN_ADDRESSES):
+            provider = restart([])
+            held = self.fill(provider)
+        with _rule("recover_addresses must not release the addresses of another node"):
+            context = _context("node-2", tmp_path_factory.mktemp("node-2"), cluster)
+            other = RunningProvider(self.descriptor, context, settings, self.source)
+            try:
+                other.call("recover_addresses", RecoverAddresses(leases=(), cluster=cluster))
+            finally:
+                other.call("stop")
+            self.fill(provider, held)
 
     def test_an_unknown_source_is_refused_by_name(self, restart: Restart) -> None:
         """The release that follows must succeed, or the pod could not be deleted."""
-        provider = restart([])
-        request = provider.request("no-such-source")
-        with pytest.raises(DragomanError, match="no-such-source"):
-            provider.assign(request)
-        provider.release(request.lease)
+        with _rule("assign_addresses must raise DeviceError for an unknown source, and the release must then succeed"):
+            message = restart([]).refusal("no-such-source")
+        with _rule("the error for an unknown source must name that source"):
+            _expect_name("no-such-source", message)
+
+
+def _expect_name(source: str, message: str) -> None:
+    if source not in message:
+        raise AssertionError(f"{source!r} is not in {message!r}")
