@@ -33,6 +33,7 @@ from dragoman_hookspecs._explainers import (
 from dragoman_hookspecs._previews import Consequence, PlannedNodeConfig, PreviewChange
 from dragoman_hookspecs._problems import Problem
 from dragoman_hookspecs.address_provider import (
+    AddressHolder,
     AssignAddresses,
     AttachAddresses,
     CheckAddresses,
@@ -183,6 +184,7 @@ __all__ = [
     "LINK_PARAMETERS",
     "PROJECT",
     "AddressConflict",
+    "AddressHolder",
     "AddressLease",
     "AddressProvider",
     "AddressRole",

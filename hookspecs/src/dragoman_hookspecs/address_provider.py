@@ -127,6 +127,27 @@ def choose_role(request: ChooseRole) -> AddressRole | None:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class AddressHolder:
+    """The link that is to answer for a lease's addresses now, if they fail over.
+
+    A standby asks that link on the wire, and reports in its claim's status whether it answers.
+    """
+
+    node: str
+    """The node of that link. A standby on the same node does not ask."""
+    mac: str
+    """Its MAC. A standby that cannot set its own MAC learns the holder's from the wire instead."""
+    nonce: str
+    """Changes whenever a link takes the addresses. The report repeats it."""
+    failover_seconds: float
+    """For how long the link must be silent before a standby reports that."""
+    share: float = 1.0
+    """These addresses' part of the questions that the holder's port can answer, above 0 and up to 1."""
+    took_over: bool = False
+    """Whether the lease itself is the holder, and has succeeded another. Its link then repeats its announcements."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class RecoverAddresses:
     """The leases that an address provider must treat as in use after a start."""
 
@@ -139,6 +160,9 @@ class RecoverAddresses:
     state. Treat them as in use. An address is no longer returned once its pod has ended. Any thread may call it."""
     role_changed: Callable[[str], None] = lambda _: None
     """Makes core call ``choose_role`` for the lease with this ID. It never blocks, and any thread may call it."""
+    holder_changed: Callable[[str, AddressHolder | None], None] = lambda _lease, _holder: None
+    """Reports the holder for the lease with this ID, or None if its link is neither to ask nor to announce. Core keeps
+    that in memory only. It never blocks, and any thread may call it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
