@@ -38,15 +38,19 @@ def pod(host, tmp_path):
     netns.remove(made.path)
 
 
-@pytest.fixture
-def poll(pod):
-    record = Record(
+def record_in(pod):
+    return Record(
         allocation=allocate(Device(name="nic", identity=f"mac:{MAC}"), Parameters()),
         plan={},
         prepared=Prepared(target=Link(name="eth1", identity=f"mac:{MAC}")),
         attached=Attached(interface="net1"),
         netns=pod,
     )
+
+
+@pytest.fixture
+def poll(pod):
+    record = record_in(pod)
     with contextlib.closing(LinkWatcher()) as watcher:
         assert watcher.poll({"nic": record})["nic"].states[-1].up
         yield lambda **options: watcher.poll({"nic": record}, **options).get("nic")
@@ -59,6 +63,21 @@ def test_every_state_between_two_polls_is_reported(pod, poll):
     assert not all(each.up for each in changes.states)
     assert (changes.states[-1].name, changes.states[-1].up) == ("data", True)
     assert poll(reread=["nic"]).states[-1].name == "data"
+
+
+def test_reading_a_link_again_keeps_its_states_since_the_last_poll(pod, poll):
+    in_pod(pod, "link set net1 down", "link set net1 up")
+    assert not all(each.up for each in poll(reread=["nic"]).states)
+
+
+def test_a_new_link_has_no_states_from_before_it_was_followed(pod):
+    with contextlib.closing(LinkWatcher()) as watcher, namespaces.pod() as other:
+        watcher.poll({"first": record_in(pod)})
+        plug(other.netns, "wire2")
+        in_pod(other.netns, "link set net1 down", "link set net1 up")
+
+        changes = watcher.poll({"first": record_in(pod), "second": record_in(other.netns)})
+        assert [each.up for each in changes["second"].states] == [True]
 
 
 def test_a_link_with_the_same_index_and_mac_in_another_pod_is_ignored(poll):

@@ -63,22 +63,34 @@ class LinkWatcher:
             return {}
         was_subscribed = self._events is not None
         if was_subscribed:
-            self._places = {key: place for key, place in self._places.items() if key in records and key not in reread}
+            self._places = {key: place for key, place in self._places.items() if key in records}
         else:
             self._places = {}
             with contextlib.suppress(PermissionError):
                 self._events = Subscription(LINKS, all_namespaces=True)
 
-        readings = {key: self._read(key, record) for key, record in records.items() if key not in self._places}
-        from_events = self._drain()
-        if from_events is None:
+        to_read = [key for key in records if key not in self._places or key in reread]
+        histories = self._drain()
+        if histories is None:
             # Events were lost. Read all links now, and let the next poll subscribe again.
             self.close()
             return {key: LinkChanges(states=self._read(key, record), complete=False) for key, record in records.items()}
-        # If a link was read above and also has events, only the events are reported. The reading may be newer than
-        # the last event, but then the kernel sends a further event, which the next poll reports.
-        histories = readings | from_events
+
+        # Links are read after the queue is drained, which drops the events from before a link was followed. Those
+        # include its own attach, when it was still down.
+        for key in to_read:
+            former_place = self._places.pop(key, None)
+            reading = self._read(key, records[key])
+            is_same_link = bool(reading) and self._places[key] == former_place
+            histories[key] = (*histories.get(key, ()), *reading) if is_same_link else reading
         return {key: LinkChanges(states=history, complete=was_subscribed) for key, history in histories.items()}
+
+    def fileno(self) -> int | None:
+        """Return a descriptor that is readable once a poll may have news, or None if only a poll can find out.
+
+        It is valid until the next poll.
+        """
+        return self._events.fileno() if self._events else None
 
     def close(self) -> None:
         """Close the socket."""
