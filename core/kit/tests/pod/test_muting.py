@@ -11,7 +11,7 @@ import pytest
 
 from dragoman_hookspecs import DeviceError, Link, Parameters, RateLimit, Safeguards
 from dragoman_kit import pod as kit
-from dragoman_kit.host import created_links, identity
+from dragoman_kit.host import created_links, identity, tags
 from dragoman_testkit import netns as namespaces
 from tests.policy import frames
 from tests.support.iproute import ip
@@ -198,19 +198,35 @@ def test_a_link_that_leaves_a_standby_is_not_muted_in_the_next_pod(lan):
         assert lan.reaches(V4, pod=following)
 
 
-@pytest.mark.parametrize("address", [V4, V6])
-def test_the_unmuting_of_release_0_1_9_opens_the_whole_link(lan, address):
-    lan.attach(rate_limit=RateLimit(ingress=10**8))
-    kit.set_muted(lan.pod.netns, "net1", muted=False)
-    assert lan.reaches(address)
-    with lan.capture() as capture:
-        lan.send_raw()
-        lan.wait_for(capture, raw=lambda frame: frame[12:14] == frames.word(EXPERIMENT))
+@pytest.mark.nftables
+def test_the_check_finds_a_link_whose_rules_were_changed_until_it_is_muted_again(lan):
+    lan.attach()
+    check, links = kit.MutingCheck(), {(lan.pod.netns, "net1")}
+    table = f"dragoman-mute-{tags.digest('net1', 8)}"
+    damages = [
+        "flush ruleset",
+        f"delete table arp {table}",
+        f"flush chain netdev {table} outgoing",
+        f"insert rule inet {table} incoming accept",
+        f"add table inet {table} {{ flags dormant; }}",
+    ]
+    for damage in damages:
+        with lan.pod.entered():
+            subprocess.run(["nft", "add table inet unrelated"], check=True)
+        assert check.find_damaged(links) == set()
 
+        with lan.pod.entered():
+            subprocess.run(["nft", damage], check=True)
+        assert check.find_damaged(links) == links, damage
+        assert check.find_damaged(links) == links, damage
         kit.mute_link(lan.pod.netns, "net1")
-        lan.sent(capture)
-        lan.send_raw()
-        assert lan.sent(capture) == []
+
+
+def test_the_check_leaves_out_a_pod_that_has_ended(host):
+    with namespaces.pod() as ended:
+        links = {(ended.netns, "net1")}
+        assert kit.MutingCheck().find_damaged(links) == links
+    assert kit.MutingCheck().find_damaged(links) == set()
 
 
 @pytest.mark.nftables

@@ -22,10 +22,8 @@ _REGISTER = 1
 _EXPRESSION_NAME, _EXPRESSION_DATA = 1, 2
 _EQUAL, _NOT_EQUAL = 0, 1
 _META_IIF, _META_IIFNAME, _META_OIFNAME, _META_IIFTYPE, _META_NFPROTO = 4, 6, 7, 8, 15
-_META_PROTOCOL, _META_MARK, _META_OIFTYPE, _META_SKUID = 1, 3, 9, 10
+_META_PROTOCOL, _META_MARK, _META_OIFTYPE = 1, 3, 9
 _META_KEY, _META_SOURCE_REGISTER = 2, 3
-_DYNSET_SET, _DYNSET_OPERATION, _DYNSET_REGISTER, _DYNSET_ADD = 1, 3, 4, 0
-_NO_USER = 0xFFFFFFFF
 _CT_STATE, _STATE_ESTABLISHED, _STATE_RELATED = 0, 0x2, 0x4
 _CT_DIRECTION, _DIRECTION_REPLY = 1, b"\1"
 _CT_STATUS, _STATUS_DNAT = 2, 0x20
@@ -141,12 +139,6 @@ def packet_has(offset: int, value: bytes) -> bytes:
     return _expression("payload", _REGISTER, _NETWORK_HEADER, offset, len(value)) + _compare(_EQUAL, value)
 
 
-def is_from_program() -> bytes:
-    """``meta skuid != 4294967295``"""
-    # No user has this ID. For a packet that the kernel has made, reading the ID fails, which ends the rule.
-    return _meta(_META_SKUID) + _compare(_NOT_EQUAL, _word(_NO_USER))
-
-
 def has_mark(mark: int) -> bytes:
     """``meta mark MARK``"""
     return _meta(_META_MARK) + _compare(_EQUAL, _word(mark))
@@ -156,17 +148,6 @@ def clear_mark() -> bytes:
     """``meta mark set 0``"""
     store = _list_item("meta", number(_META_KEY, _META_MARK), number(_META_SOURCE_REGISTER, _REGISTER))
     return _expression("immediate", _REGISTER, _word(0)) + store
-
-
-def raise_flag(set_: str) -> bytes:
-    """``add @SET { meta protocol & 0 }``, which uses a dynamic set as one bit of state"""
-    operation = number(_DYNSET_OPERATION, _DYNSET_ADD)
-    return _zero() + _list_item("dynset", string(_DYNSET_SET, set_), operation, number(_DYNSET_REGISTER, _REGISTER))
-
-
-def is_flag_raised(set_: str) -> bytes:
-    """``meta protocol & 0 == @SET``"""
-    return _zero() + _list_item("lookup", string(_LOOKUP_SET, set_), number(_LOOKUP_REGISTER, _REGISTER))
 
 
 def accept() -> bytes:
@@ -205,10 +186,6 @@ def link_name(name: str) -> bytes:
 def _verdict(*attributes: bytes) -> bytes:
     data = nested(_IMMEDIATE_DATA, nested(_DATA_VERDICT, *attributes))
     return _list_item("immediate", number(_IMMEDIATE_REGISTER, _VERDICT_REGISTER), data)
-
-
-def _zero() -> bytes:
-    return _meta(_META_PROTOCOL) + _expression("bitwise", _REGISTER, _REGISTER, 2, bytes(2), bytes(2))
 
 
 def _meta(key: int) -> bytes:

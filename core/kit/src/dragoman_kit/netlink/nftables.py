@@ -39,8 +39,7 @@ _RULE_CHAIN, _RULE_EXPRESSIONS, _RULE_USER_DATA = 2, 4, 7
 _COMMENT_HEADER_BYTES = 2
 """A rule's comment is in its user data, after one byte each for the type and the length."""
 _SET, _ELEMENTS = 2, 3
-_SET_FLAGS, _SET_KEY_TYPE, _SET_KEY_BYTES, _SET_ID = 3, 4, 5, 10
-_DYNAMIC = 0x20
+_SET_KEY_TYPE, _SET_KEY_BYTES, _SET_ID = 4, 5, 10
 _BIG_ENDIAN_16 = 13
 """The type ``inet_service``, which only tells ``nft`` how to list a set."""
 _OBJECT_NAME, _OBJECT_DATA, _COUNTER_PACKETS = 2, 4, 2
@@ -165,12 +164,9 @@ class Table:
         nfnetlink.commit(self._netlink, *self.replacement((chain, rules), *more, sets=sets))
 
     def replacement(
-        self, *chains: tuple[BaseChain, Iterable[bytes]], sets: Mapping[str, Iterable[int] | None] = frozendict()
+        self, *chains: tuple[BaseChain, Iterable[bytes]], sets: Mapping[str, Iterable[int]] = frozendict()
     ) -> list[_Request]:
-        """Return the requests of ``replace``, so that one ``nfnetlink.commit`` can change several tables.
-
-        A set that is None starts empty, and rules can add to it.
-        """
+        """Return the requests of ``replace``, so that one ``nfnetlink.commit`` can change several tables."""
         contents = [request for id_, pair in enumerate(sets.items()) for request in _new_set(id_, *pair)]
         contents += [request for pair in chains for request in self._new_chain(*pair)]
         return self.removal() + self._addressed((_NEW_TABLE, NLM_F_CREATE, b""), *contents)
@@ -217,12 +213,10 @@ class Table:
         return nfnetlink.message(_FAMILIES[self._family], self._table, attributes)
 
 
-def _new_set(id_: int, name: str, numbers: Iterable[int] | None) -> Iterator[_Request]:
+def _new_set(id_: int, name: str, numbers: Iterable[int]) -> Iterator[_Request]:
     key = number(_SET_KEY_TYPE, _BIG_ENDIAN_16) + number(_SET_KEY_BYTES, 2)
-    flags = number(_SET_FLAGS, _DYNAMIC if numbers is None else 0)
-    yield _NEW_SET, NLM_F_CREATE, string(_SET, name) + key + flags + number(_SET_ID, id_)
-    if numbers is not None:
-        yield _new_elements(name, (each.to_bytes(2) for each in numbers))
+    yield _NEW_SET, NLM_F_CREATE, string(_SET, name) + key + number(_SET_ID, id_)
+    yield _new_elements(name, (each.to_bytes(2) for each in numbers))
 
 
 def _new_elements(set_: str, keys: Iterable[bytes]) -> _Request:

@@ -7,6 +7,7 @@
 ``delete_inside`` deletes a link that was created in the pod.
 ``drop_vlan_tags`` keeps a pod from sending into certain VLANs.
 ``mute_link`` silences a standby's link. ``probe_muted``, ``unmute_link`` and ``announce_link`` are its takeover.
+``MutingCheck`` finds the standbys whose rules are gone.
 ``probe_early`` probes before the move, and ``end_early_probes`` cleans up after a crash in that.
 ``conflicts_on_host`` probes for addresses that a link of the node is about to get.
 The module ``source_routing`` keeps a link's routing table in line with addresses that change later.
@@ -20,7 +21,7 @@ from dragoman_kit.pod._dhcp.leases import Leases
 from dragoman_kit.pod._early_probe import end_early_probes, is_up_for_probe, probe_early
 from dragoman_kit.pod._link_watcher import LinkChanges, LinkWatcher
 from dragoman_kit.pod._links import find_inside, move_in, snapshot
-from dragoman_kit.pod._muting import mute_link, muting_obstacle, set_muted, unmute_link
+from dragoman_kit.pod._muting import MutingCheck, mute_link, muting_obstacle, set_muted, unmute_link
 from dragoman_kit.pod._neighbours import address_holders, announce
 from dragoman_kit.pod._open_link import open_link
 from dragoman_kit.pod._restore import move_back
@@ -35,6 +36,7 @@ __all__ = [
     "LinkChanges",
     "LinkSnapshot",
     "LinkWatcher",
+    "MutingCheck",
     "address_holders",
     "announce",
     "announce_link",

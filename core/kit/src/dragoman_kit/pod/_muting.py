@@ -10,8 +10,7 @@ pod's network namespace, so a link that leaves the pod is not muted. A standby h
 The table ``netdev`` lets ARP and neighbour discovery in, so that a probe's socket hears its answers. The other two
 tables keep those packets from the kernel.
 
-An agent of 0.1.9 unmutes a link by deleting only ``inet`` and ``arp``. So ``netdev`` opens for good as soon as the
-kernel's own ARP or neighbour discovery reaches it, which cannot happen while the other two exist.
+The tables' names are fixed, because an agent unmutes the links that another release has muted.
 
 No rule hides arriving frames from a capture. With an ingress rate limit, whose frames skip the link's hooks, other
 packet sockets hear them too. None can answer. An AF_XDP socket can, so muting is no barrier against a hostile pod.
@@ -22,14 +21,14 @@ import errno
 import functools
 import ipaddress
 import socket
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from dragoman_hookspecs import Netns
 from dragoman_kit import netns
 from dragoman_kit.host import tags
 from dragoman_kit.netlink import Netlink, _configure, _nft_rules, nfnetlink, step
 from dragoman_kit.netlink._rtnl import Rtnl
-from dragoman_kit.netlink.nftables import BaseChain, Table
+from dragoman_kit.netlink.nftables import BaseChain, Expression, Table
 from dragoman_kit.pod._attached import require_link
 from dragoman_kit.pod._packets import ARP, IPV6
 
@@ -41,11 +40,11 @@ _OUTGOING = {"inet": "postrouting", "arp": "output"}
 _INCOMING = {"inet": "prerouting", "arp": "input"}
 _PRIORITY = -500
 """Before connection tracking, policies and the source check, which are not to count what a standby drops."""
-_OPEN = "open"
-"""The set in the table ``netdev`` that has an element once that table lets everything pass."""
 _ARP_SENDER_AT = 14
 _NEXT_HEADER_AT, _ICMPV6 = 6, bytes([58])
 _ICMPV6_TYPE_AT, _SOLICITATION, _ADVERTISEMENT = 40, bytes([135]), bytes([136])
+
+type _Chain = tuple[BaseChain, list[bytes]]
 
 
 def set_muted(target: Netns, interface: str, *, muted: bool) -> None:
@@ -91,6 +90,38 @@ def unmute_link(target: Netns, interface: str) -> None:
                 raise
 
 
+class MutingCheck:
+    """Finds the muted links whose rules are gone or changed. Calls must not overlap.
+
+    Repeating it is cheap, since it reads a pod's rules again only after a transaction in that pod.
+    """
+
+    def __init__(self) -> None:
+        self._intact_at: dict[tuple[Netns, str], int] = {}
+        """The generation of its pod's ruleset in which each link's rules were intact."""
+
+    def find_damaged(self, links: Iterable[tuple[Netns, str]]) -> set[tuple[Netns, str]]:
+        """Return those of the links, each a namespace and a name, that lack the rules of ``mute_link``.
+
+        A link whose pod has ended is left out. Raises ``DeviceError``.
+        """
+        damaged, intact_at = set(), {}
+        for link in links:
+            target, interface = link
+            with step(f"read the rules that mute link {interface}"), contextlib.ExitStack() as stack:
+                try:
+                    netlink = stack.enter_context(_netfilter(target))
+                except FileNotFoundError:
+                    continue
+                generation = _table(netlink, "inet", interface).generation()
+                if self._intact_at.get(link) == generation or _has_muting_rules(netlink, interface):
+                    intact_at[link] = generation
+                else:
+                    damaged.add(link)
+        self._intact_at = intact_at
+        return damaged
+
+
 def muting_obstacle() -> str:
     """Return why this node cannot mute a link and probe on it, or "". Raises ``DeviceError`` if that is unknown."""
     with step("check whether this node can mute a link"):
@@ -119,20 +150,46 @@ def _try_muting() -> None:
 
 
 def _muting_requests(netlink: Rtnl, interface: str, ipv4: Sequence[bytes]) -> Iterator[tuple[int, int, bytes]]:
+    for family, chains in _muting_tables(interface, ipv4):
+        yield from _table(netlink, family, interface).replacement(*chains)
+
+
+def _muting_tables(interface: str, ipv4: Sequence[bytes]) -> Iterator[tuple[str, list[_Chain]]]:
+    """Yield the family and the chains of each table of a standby."""
     drop = _nft_rules.drop()
     for family, hook in _OUTGOING.items():
         outgoing = [_nft_rules.leaves_by(interface) + drop]
         if family == "arp":  # By default, each link of a pod answers for the addresses of all.
             outgoing += [_nft_rules.packet_has(_ARP_SENDER_AT, ip) + drop for ip in ipv4]
         incoming = [_nft_rules.enters_by(interface) + drop]
-        yield from _table(netlink, family, interface).replacement(
+        chains = [
             (BaseChain(name="outgoing", hook=hook, priority=_PRIORITY), outgoing),
             (BaseChain(name="incoming", hook=_INCOMING[family], priority=_PRIORITY), incoming),
-        )
-    yield from _table(netlink, "netdev", interface).replacement(*_frame_chains(interface), sets={_OPEN: None})
+        ]
+        yield family, chains
+    yield "netdev", list(_frame_chains(interface))
 
 
-def _frame_chains(interface: str) -> Iterator[tuple[BaseChain, list[bytes]]]:
+def _has_muting_rules(netlink: Rtnl, interface: str) -> bool:
+    tables = _muting_tables(interface, ipv4=())
+    return all(_has_chains(_table(netlink, family, interface), chains) for family, chains in tables)
+
+
+def _has_chains(table: Table, chains: Sequence[_Chain]) -> bool:
+    """Return whether a table applies these chains. Further rules that only drop, as for an address, do not count."""
+    if not table.is_active():
+        return False
+    listed = table.rules()
+    for chain, rules in chains:
+        wanted = [_nft_rules.decode(rule) for rule in rules]
+        found = [rule.expressions() for rule in listed if rule.chain == chain.name]
+        relevant = [rule for rule in found if rule in wanted or rule[-1:] != [Expression("drop")]]
+        if relevant != wanted or table.base_chain(chain.name) != chain:
+            return False
+    return True
+
+
+def _frame_chains(interface: str) -> Iterator[_Chain]:
     """Yield the chains of the table ``netdev``."""
     accept, drop = _nft_rules.accept(), _nft_rules.drop()
     is_icmpv6 = _nft_rules.has_protocol(IPV6) + _nft_rules.packet_has(_NEXT_HEADER_AT, _ICMPV6)
@@ -141,18 +198,11 @@ def _frame_chains(interface: str) -> Iterator[tuple[BaseChain, list[bytes]]]:
         is_icmpv6 + _nft_rules.packet_has(_ICMPV6_TYPE_AT, _SOLICITATION),
         is_icmpv6 + _nft_rules.packet_has(_ICMPV6_TYPE_AT, _ADVERTISEMENT),
     ]
-    once_open = _nft_rules.is_flag_raised(_OPEN) + accept
 
-    incoming = [once_open, *(match + accept for match in resolution), drop]
+    incoming = [*(match + accept for match in resolution), drop]
     yield BaseChain(name="incoming", hook="ingress", device=interface, priority=_PRIORITY), incoming
 
-    outgoing = [
-        _nft_rules.has_mark(PROBE_MARK) + _nft_rules.clear_mark() + accept,
-        once_open,
-        _nft_rules.is_from_program() + drop,
-        *(match + _nft_rules.raise_flag(_OPEN) + accept for match in resolution),
-        drop,
-    ]
+    outgoing = [_nft_rules.has_mark(PROBE_MARK) + _nft_rules.clear_mark() + accept, drop]
     yield BaseChain(name="outgoing", hook="egress", device=interface, priority=_PRIORITY), outgoing
 
 
