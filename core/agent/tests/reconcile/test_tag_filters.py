@@ -52,8 +52,9 @@ def problems(world):
     return [f"{each.reason}: {each.message}" for each in ClaimProblems(world.node.engine).current()]
 
 
-async def test_the_rule_follows_the_closed_vlans_also_across_a_restart(world):
-    await start_pod(world)
+@pytest.mark.parametrize("device_class", ["lan", "own", "multus.a.b"])
+async def test_the_rule_follows_the_closed_vlans_also_across_a_restart(world, device_class):
+    await start_pod(world, device_class)
     assert (world.calls, dropped(world)) == ([("before_attach", "tags", "pod")], (100,))
     assert [each.link_plans for each in world.node.ledger.attachments()] == [()]
 
@@ -69,8 +70,8 @@ async def test_the_rule_follows_the_closed_vlans_also_across_a_restart(world):
 
 @pytest.mark.parametrize(
     ("parent", "pod"),
-    [("eth2", {}), ("eth1", {"vlan": 200}), ("eth1", {"vlanTrunk": [100]}), ("eth1", {"device_class": "multus.a.b"})],
-    ids=["another parent", "in a VLAN", "a trunk", "no Network"],
+    [("eth2", {}), ("eth1", {"vlan": 200}), ("eth1", {"vlanTrunk": [100]})],
+    ids=["another parent", "in a VLAN", "a trunk"],
 )
 async def test_other_links_cost_no_call_and_no_lookup(world, parent, pod):
     world.node.agent.closed = {parent: frozenset({100})}

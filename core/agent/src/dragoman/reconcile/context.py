@@ -64,7 +64,7 @@ class EngineContext:
     """One lock per manager. Steps share it. Recovering all of a manager's devices takes it exclusively, because that
     removes the devices that have no row."""
     tag_filters: dict[AttachmentKey, TagFilter] = field(default_factory=dict)
-    """The rules of ``tag_filters``, for the links of untagged Networks."""
+    """The rules of ``tag_filters``, for untagged links."""
     just_assigned: set[AllocationKey] = field(default_factory=set)
     """The active links that this run of the agent has had assigned, and has not attached yet. See ``role_steps``."""
     reallocated: ReallocatedClaims = field(init=False)

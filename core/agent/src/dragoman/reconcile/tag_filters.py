@@ -1,4 +1,4 @@
-"""Has a link plugin keep the pods of untagged Networks out of the closed VLANs of their parent.
+"""Has a link plugin keep untagged links out of the closed VLANs of their parent, whatever their class.
 
 The plugin's rule follows the closed VLANs while the pod runs. A link with ``vlanTrunk`` and a pod with ``NET_ADMIN``
 get none, because they are meant to send tags. A guest's pod has the rule until KubeVirt has taken the link for the
@@ -20,6 +20,7 @@ from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.claims import closed_vlans
 from dragoman.model.claims.closed_vlans import MayTag, TagFilter
 from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.plugins.hooks import PluginMissing
 from dragoman.reconcile import link_steps
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.row_cache import RowCache
@@ -36,7 +37,7 @@ async def before_move(context: EngineContext, row: AllocationRow, attachment: At
     running = context.sandboxes.running.get(attachment.key.sandbox_id)
     if running and running.has_containers:
         await after_move(context, row, attachment)
-    elif _is_untagged(context, row):
+    else:
         context.tag_filters.setdefault(attachment.key, TagFilter(vlans=frozenset()))
 
 
@@ -116,6 +117,8 @@ async def _write(
             await wait_for(context.clock, _HOOK_TIMEOUT, hooks.step(plugin, "before_attach", request))
     except TimeoutError:
         error = f"the link plugin has not answered within {_HOOK_TIMEOUT:g} s"
+    except PluginMissing as failure:
+        error = str(failure) if dropped else ""  # Otherwise a node without the plugin would retry for each link.
     except DragomanError as failure:
         error = str(failure)
 
@@ -147,8 +150,8 @@ def _untagged_link(context: EngineContext, row: AllocationRow) -> tuple[Allocati
 
 
 def _is_untagged(context: EngineContext, row: AllocationRow) -> bool:
-    """Return whether a row has the link of a Network whose pods are in no VLAN, and not meant to send tags."""
+    """Return whether a row has a link that is in no VLAN, and is not meant to send tags."""
     has_vlan = row.parameters.get("vlan") or row.device.attributes.get("vlan")
-    if has_vlan or not (row.network and isinstance(row.target, Link)):
+    if has_vlan or not isinstance(row.target, Link):
         return False
     return not context.record(row).allocation.parameters.enables("vlan_trunk")
