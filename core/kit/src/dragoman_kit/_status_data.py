@@ -59,12 +59,22 @@ class _LinkPlugin(_Part, frozen=True):
     type: str
 
 
+class HolderReport(_Part, frozen=True):
+    """What a standby has learnt by asking the holder of its addresses on the wire."""
+
+    nonce: str
+    """That of the reservation. The report is void once that has another."""
+    answers: bool
+    """False if the holder has been silent for ``failoverSeconds``, while the witness answered."""
+
+
 class _Attachment(_Part, frozen=True):
     pod_name: str = ""
     pod_uid: str = msgspec.field(default="", name="podUID")
     attached: _Attached | None = None
     link_plugins: tuple[_LinkPlugin, ...] = ()
     lacks_carrier: bool = False
+    holder: HolderReport | None = None
 
 
 class _Warning(_Part, frozen=True):
@@ -143,6 +153,11 @@ class StatusData(_Part, frozen=True, kw_only=True):
     def lacks_carrier(self) -> bool:
         """Whether its link in the pod is dead. The agent reports that only for a link that has a role."""
         return self.attachment is not None and self.attachment.lacks_carrier
+
+    @property
+    def holder_report(self) -> HolderReport | None:
+        """A standby's report on the holder. None if the standby does not know whether that answers."""
+        return self.attachment.holder if self.attachment else None
 
     @property
     def link_plugins(self) -> list[str]:

@@ -15,10 +15,11 @@ from dragoman_hookspecs import (
     values,
 )
 from dragoman_kit import allocated_networks, entries
-from dragoman_kit._status_data import StatusData
+from dragoman_kit._status_data import HolderReport, StatusData
 from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
 
 __all__ = [
+    "HolderReport",
     "ReportedDevice",
     "StatusData",
     "claim_names",

@@ -292,8 +292,11 @@ def read_pool(body: JsonObject) -> Pool:
     renamed = was_accepted and status.get("network", "") != (body["spec"].get("network") or "")
 
     annotations = PoolAnnotations(body)
+    fixed = annotations.record.with_failover(pool.fixed)
     return replace(
         pool,
+        fixed=fixed,
+        fixed_slots={slot.name: (item, slot) for item in fixed for slot in item.slots},
         low=low,
         reserved=reserved,
         service_addresses=annotations.record.service_addresses.on_network(pool.network),
@@ -346,7 +349,6 @@ def _pool(name: str, spec_json: str) -> Pool:
         whereabouts=spec.whereabouts,
         group_by=spec.group_by,
         fixed=fixed,
-        fixed_slots={slot.name: (item, slot) for item in fixed for slot in item.slots},
         written_fixed=spec.fixed,
         fixed_addresses=fixed_addresses,
         empty_values=tuple(schema.empty_errors(PoolSpec, written, "spec")),

@@ -19,6 +19,7 @@ as they were, as they do while no controller runs.
 
 import functools
 import json
+from collections.abc import Iterable
 from typing import Annotated, Any, Final
 
 import msgspec
@@ -28,15 +29,16 @@ from dragoman_kit.generated import RETIRED_ANNOTATION, annotated
 from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.pools import ipset
-from dragoman_kit.pools.fixed import MAX_FAILOVER_SECONDS
+from dragoman_kit.pools.fixed import MAX_FAILOVER_SECONDS, FixedItem
 from dragoman_kit.pools.ipset import IpSet
 
 RECORD_ANNOTATION: Final = "dragoman.dev/record"
 """On a fragment or pool: its ``FragmentRecord`` or ``PoolRecord`` as JSON."""
 _RETIRED: Final = "retired"
 """The key under which a stored record repeats ``RETIRED_ANNOTATION``."""
-_FROM_SPEC: Final = frozenset({"failoverSeconds"})
+_FROM_SPEC: Final = frozenset({"failoverSeconds", "itemFailoverSeconds"})
 """The fields that repeat a Network's spec, so that an edit without them removes them."""
+type _FailoverSeconds = Annotated[int, msgspec.Meta(ge=0, le=MAX_FAILOVER_SECONDS)]
 
 
 class ClosedWire(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
@@ -63,8 +65,15 @@ class PoolRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
 
     service_addresses: IpSet = IpSet()
     """The addresses in its ranges that LoadBalancer Services have, without the name of the pool's layer 2 network."""
-    failover_seconds: Annotated[int, msgspec.Meta(ge=0, le=MAX_FAILOVER_SECONDS)] = 0
-    """Its Network's ``failoverSeconds``. With 0, a fixed address stays with a pod that has failed."""
+    failover_seconds: _FailoverSeconds = 0
+    """Its Network's ``failoverSeconds``, which is the default for the items of ``fixed``."""
+    item_failover_seconds: dict[str, _FailoverSeconds] = msgspec.field(default_factory=dict)
+    """The ``failoverSeconds`` of the items that have their own, by ``FixedItem.key``."""
+
+    def with_failover(self, items: Iterable[FixedItem]) -> tuple[FixedItem, ...]:
+        """Return the items of the pool's spec, each with the ``failoverSeconds`` that applies to it."""
+        own, default = self.item_failover_seconds, self.failover_seconds
+        return tuple(item._replace(failover_seconds=own.get(item.key, default)) for item in items)
 
 
 def read_record[R: (FragmentRecord, PoolRecord)](body: JsonObject, record_type: type[R]) -> R:

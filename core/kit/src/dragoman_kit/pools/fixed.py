@@ -28,6 +28,7 @@ __all__ = [
     "Slot",
     "first_match",
     "ignored_items",
+    "merged_into",
     "read_items",
     "without_repeated_macs",
 ]
@@ -125,6 +126,18 @@ class FixedItem(NamedTuple):
 
     spec: FixedSpec
     slots: tuple[Slot, ...]
+    failover_seconds: int = 0
+    """Its own ``failoverSeconds``, or else its Network's, or 0. ``PoolRecord.with_failover`` sets it."""
+
+    @property
+    def key(self) -> str:
+        """What identifies it in its pool's record."""
+        return self.spec.addresses[0]
+
+    @property
+    def fails_over(self) -> bool:
+        """Whether its addresses move from a pod that has failed to a standby."""
+        return bool(self.failover_seconds) and self.allows_standby
 
     @property
     def allows_standby(self) -> bool:
@@ -167,7 +180,7 @@ def _matches(spec: FixedSpec, namespace: str, labels: Mapping[str, object], stat
 
 def ignored_items(specs: Sequence[FixedSpec]) -> Iterator[tuple[int, str]]:
     """Yield the index of each item whose pods all get an earlier one, with the cause and advice."""
-    merged = _merged_into(specs)
+    merged = merged_into(specs)
     for index, spec in enumerate(specs):
         pod = spec.namespace, spec.pod_labels or {}, spec.stateful_set
         first = next(earlier for earlier, other in enumerate(specs) if _matches(other, *pod))
@@ -182,11 +195,11 @@ def ignored_items(specs: Sequence[FixedSpec]) -> Iterator[tuple[int, str]]:
 
 def without_repeated_macs(specs: Sequence[FixedSpec]) -> list[FixedSpec]:
     """Return the items with the same meaning, in a form that agents of 0.1.9 accept. They refuse a repeated MAC."""
-    merged = _merged_into(specs)
+    merged = merged_into(specs)
     return [replace(spec, mac=None) if index in merged else spec for index, spec in enumerate(specs)]
 
 
-def _merged_into(specs: Sequence[FixedSpec]) -> dict[int, int]:
+def merged_into(specs: Sequence[FixedSpec]) -> dict[int, int]:
     """Return the index of the earlier item for each item that is merged with one."""
     firsts: dict[object, int] = {}
     merged: dict[int, int] = {}
@@ -232,7 +245,7 @@ def read_items(specs: Sequence[FixedSpec], hosts: IpSet, network: str) -> tuple[
         raise InvalidConfig.at("spec.fixed", f"can have at most {_MAX_ADDRESSES} addresses, not {count}")
 
     items: dict[int, FixedItem] = {}
-    merged = _merged_into(specs)
+    merged = merged_into(specs)
     faults: list[Fault] = []
     first_use: dict[int | str, str] = {}  # the path of each address and MAC
     for index, (spec, of_item) in enumerate(zip(without_repeated_macs(specs), spans, strict=True)):

@@ -1,11 +1,13 @@
 """The annotation through which the controller moves a fixed address between running pods.
 
-It is on a reservation while its pool has ``failoverSeconds``. That is how a running holder learns of the field, since
-nodes do not watch pools. It is not in the spec, because agents of 0.1.9 must be able to write the reservation.
+It *marks* a reservation while its item has ``failoverSeconds``. That is how running pods learn of the field, since
+nodes do not watch pools. Without the field, a reservation is marked only while one move lasts.
 
 A *successor* is the standby that is to have the address next. The holder's agent mutes its link and releases the
 reservation, and the other standbys leave it to the successor for a moment.
 """
+
+import copy
 
 import msgspec
 
@@ -17,6 +19,8 @@ ANNOTATION = "dragoman.dev/failover"
 class Failover(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """The annotation's value."""
 
+    seconds: int | None = None
+    """The item's ``failoverSeconds``, or 0 in a mark for one move. It is missing if 0.1.10 wrote the mark."""
     successor: str = ""
     """The UID of a pod."""
     predecessor: str = ""
@@ -26,6 +30,18 @@ class Failover(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
 def read(reservation: Reservation) -> Failover | None:
     """Return the record, unless it is missing or malformed."""
     return reservation.record(ANNOTATION, Failover)
+
+
+def fails_over(reservation: Reservation) -> bool:
+    """Return whether it is marked for more than one move."""
+    record = read(reservation)
+    return record is not None and record.seconds != 0
+
+
+def seconds(reservation: Reservation) -> int:
+    """Return the ``failoverSeconds`` in its mark, or 0."""
+    record = read(reservation)
+    return (record and record.seconds) or 0
 
 
 def recorded(reservation: Reservation, record: Failover | None) -> Reservation:
@@ -42,14 +58,17 @@ def successor(reservation: Reservation) -> str:
 
 
 def with_successor(reservation: Reservation, pod_uid: str) -> Reservation:
-    """Return a copy that asks its holder to hand over to this pod."""
+    """Return a copy that asks its holder to hand over to this pod. If it had no mark, it gets one for this move."""
     predecessor = reservation.holders[0].lease if reservation.holders else ""
-    return recorded(reservation, Failover(successor=pod_uid, predecessor=predecessor))
+    record = read(reservation) or Failover(seconds=0)
+    return recorded(reservation, copy.replace(record, successor=pod_uid, predecessor=predecessor))
 
 
 def without_successor(reservation: Reservation) -> Reservation:
-    """Return a copy that names no successor."""
-    return reservation if read(reservation) is None else recorded(reservation, Failover())
+    """Return a copy that names no successor. A mark for one move is removed."""
+    if (record := read(reservation)) is None:
+        return reservation
+    return recorded(reservation, None if record.seconds == 0 else Failover(seconds=record.seconds))
 
 
 def released(reservation: Reservation, pod_uid: str) -> Reservation:

@@ -4,6 +4,7 @@ The caches only say when to look. Before a successor is named, all that the choi
 since a wait may have run out during an outage in which the holder has recovered.
 """
 
+import copy
 import random
 import time
 from collections.abc import Iterator, Sequence
@@ -121,9 +122,9 @@ class Failovers:
 
         links = [link for claim in self._claims.get(name) for link in claim.fixed_links if link.reservation == name]
         seconds = self._seconds_for(reservation, links)
-        is_marked = _failover.read(reservation) is not None
-        if is_marked != bool(seconds):
-            self._mark_for_failover(reservation, links, fails_over=bool(seconds))
+        mark = _failover.read(reservation)
+        if _failover.seconds(reservation) != seconds or (mark and not seconds):
+            self._mark_for_failover(reservation, links, seconds)
         if not seconds:
             self._forget(name)
             return
@@ -152,12 +153,13 @@ class Failovers:
         # Running standbys outlast an edit of their item.
         return pool.failover_seconds if has_item or any(link.is_standby for link in links) else 0
 
-    def _mark_for_failover(self, reservation: Reservation, links: Sequence[FixedLink], *, fails_over: bool) -> None:
+    def _mark_for_failover(self, reservation: Reservation, links: Sequence[FixedLink], seconds: int) -> None:
         """Add or remove the annotation from which a running holder learns whether its address fails over."""
         # A write in the middle of a prepare would fail that, and so delay the pod.
         is_prepared = bool(reservation.holders and link_of(reservation.holders[0], links))
-        if is_prepared or not (fails_over or reservation.holders):
-            _failover.recorded(reservation, _failover.Failover() if fails_over else None).write(self._cluster)
+        if is_prepared or not (seconds or reservation.holders):
+            mark = copy.replace(_failover.read(reservation) or _failover.Failover(), seconds=seconds)
+            _failover.recorded(reservation, mark if seconds else None).write(self._cluster)
 
     def _follow_move(self, reservation: Reservation, tracked: _Tracked, links: Sequence[FixedLink]) -> None:
         """Note the end of a move, and start the wait again for a new holder."""
