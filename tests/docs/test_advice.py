@@ -41,6 +41,7 @@ NO_WARNINGS = {
     "steps of the chain": "NotConfigured NotFound NotInstalled NotLoaded NotPublished SettingsRejected",
     "only in conditions": "Applied AttachFailed FewUnclaimed Healthy LinkLost Low NodeProblems NotAttached Ready "
     "Stalled",
+    "the kubelet's events": "BackOff",
     "not reasons": "AddressPool AreYouThere ConfigFragment DeviceClass InfiniBand NetworkAttachmentDefinition "
     "NoExecute NoSchedule PeerSet Pod ResourceClaim Warning",
 }

@@ -138,6 +138,7 @@ def with_failover(pool):
 
 
 VFIO_NETWORK = {"kind": "Network", "metadata": {"name": "lan"}, "spec": {"entry": {"driver": "vfio-pci"}}}
+RECREATE = {"type": "Recreate"}
 APART = workload(replicas=2)
 APART["spec"]["template"]["spec"]["affinity"] = {
     "podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [{"topologyKey": "kubernetes.io/hostname"}]}
@@ -154,8 +155,13 @@ APART["spec"]["template"]["spec"]["affinity"] = {
         (lan(HUB), [lan_class(), VFIO_NETWORK], workload(), ("vfio", "Recreate")),
         (lan(HUB), [lan_class(manager="ipvlan")], workload(), ("ipvlan", "podAntiAffinity", "Recreate")),
         (lan(HUB), [lan_class(manager="ipvlan")], workload(strategy={"type": "Recreate"}), ()),
-        (lan(HUB), [lan_class()], workload(replicas=2), ("only 1 of the 2",)),
+        (lan(HUB), [lan_class()], workload(replicas=2), ("only 1 of the 2", "after an update they run on")),
+        (lan(HUB), [lan_class()], workload(replicas=2, strategy=RECREATE), ("only 1 of the 2 replicas can start",)),
         (with_failover(lan(HUB)), [lan_class()], workload(replicas=2), ()),
+        (with_failover(lan(HUB)), [lan_class()], workload(strategy=RECREATE), ("despite Recreate", "StatefulSet")),
+        (with_failover(lan(HUB)), [lan_class()], workload(replicas=2, strategy=RECREATE), ()),
+        (with_failover(lan(HUB)), [lan_class()], workload(container=NET_ADMIN, strategy=RECREATE), ()),
+        (lan(HUB), [lan_class()], workload(strategy=RECREATE), ()),
         (with_failover(lan(HUB)), [lan_class()], workload("DaemonSet", updateStrategy=rolling(maxSurge=1)), ()),
         (with_failover(lan(HUB)), [lan_class()], workload(replicas=2, container=NET_ADMIN), ("only 1", "NET_ADMIN")),
         (with_failover(lan(HUB)), [lan_class(manager="ipvlan")], workload(replicas=2), ("podAntiAffinity",)),

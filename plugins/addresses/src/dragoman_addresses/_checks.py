@@ -240,7 +240,7 @@ def _warnings(pool: Pool) -> Iterator[ConfigWarning]:
 
     for index, subnet in enumerate(pool.subnets):
         path, network = f"spec.ranges[{index}]", subnet.network
-        if not subnet.usable.intervals:
+        if not (subnet.usable.intervals or pool.fixed_addresses.within(network)):
             yield ConfigWarning(path, "has no address left for pods; exclude less, or widen it")
         is_routed = any(
             other.gateway for other in pool.subnets if other.family == subnet.family and other.network != network

@@ -21,6 +21,7 @@ from dragoman_kit.commands import options
 from dragoman_kit.pools import ipset
 lazy from dragoman_addresses import _bundle, _checks, _explainer, _listing, _missing_pools
 lazy from dragoman_addresses._fixed_commands import explainer as fixed_explainer
+lazy from dragoman_addresses._fixed_commands import standbys
 lazy from dragoman_addresses._fixed_commands import status as fixed_status
 
 
@@ -55,6 +56,7 @@ class AddressCommands:
         request.add_status(_explainer.explain_status)
         request.add_status(_explainer.explain_waiting)
         request.add_status(_missing_pools.explain_missing_pools)
+        request.add_status(standbys.problems)
         request.add_status(fixed_status.notes)
 
 

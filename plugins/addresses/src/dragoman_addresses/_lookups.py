@@ -1,10 +1,11 @@
-"""Reads nodes and claims once for all parts of ``dragoman explain`` and ``status``."""
+"""Reads nodes, pods and claims once for all parts of ``dragoman explain`` and ``status``."""
 
 from dragoman_addresses.claims import Usage, usages
 from dragoman_addresses.controller._conflicts import DownNode
-from dragoman_hookspecs import ExplainSubject, ObjectReader
-from dragoman_kit.commands.kinds import NODES, RESOURCE_CLAIMS
+from dragoman_hookspecs import ExplainSubject, JsonObject, ObjectReader
+from dragoman_kit.commands.kinds import NODES, PODS, RESOURCE_CLAIMS
 from dragoman_kit.commands.reader import once_per_reader
+from dragoman_kit.json_access import text_at
 from dragoman_kit.nodes import NodeState
 
 
@@ -22,6 +23,18 @@ def down_nodes(objects: ObjectReader) -> DownNode:
         return node if node and node.is_down else None
 
     return down
+
+
+@once_per_reader
+def pods_by_name(objects: ObjectReader, namespace: str) -> dict[str, JsonObject]:
+    """Return the pods of a namespace, or none if they cannot be listed."""
+    return {pod["metadata"]["name"]: pod for pod in objects.list(PODS, namespace) or ()}
+
+
+def pod_of(objects: ObjectReader, usage: Usage) -> JsonObject:
+    """Return the pod that has an address, or {} if it is gone or cannot be read."""
+    pod = pods_by_name(objects, usage.namespace).get(usage.pod, {})
+    return pod if text_at(pod, "metadata", "uid") == usage.pod_uid else {}
 
 
 @once_per_reader

@@ -30,6 +30,8 @@ class PodLink(NamedTuple):
     """Why its parameters keep it from being a standby, or ""."""
     is_ipvlan: bool
     """Whether it is an ipvlan link, of which only one on a parent can have an address."""
+    parameters: Mapping[str, object] = frozendict()
+    """Those of its class and claim, as written."""
 
 
 class Sources:
@@ -58,7 +60,7 @@ class Sources:
         for container in pod.containers:
             for resource in container.resources:
                 if resource.startswith(_LIMIT_PREFIX):
-                    yield self._link(resource.removeprefix(_LIMIT_PREFIX))
+                    yield self.link(resource.removeprefix(_LIMIT_PREFIX))
 
     def _of_templates(self, pod: Pod, namespace: str) -> Iterator[PodLink]:
         for claim in pod.claims:
@@ -70,9 +72,10 @@ class Sources:
                     for entry in objects_at(devices, "config")
                     if not entry.get("requests") or request.get("name") in list_at(entry, "requests")
                 ]
-                yield self._link(text_at(object_at(request, "exactly") or request, "deviceClassName"), config)
+                yield self.link(text_at(object_at(request, "exactly") or request, "deviceClassName"), config)
 
-    def _link(self, class_name: str, claim_config: Sequence[JsonObject] = ()) -> PodLink:
+    def link(self, class_name: str, claim_config: Sequence[JsonObject] = ()) -> PodLink:
+        """Return the link that a request for a class gets. Its ``pool`` is empty if it has none."""
         device_class = self._specs.get((kinds.DEVICE_CLASSES.kind, "", class_name))
         parameters: JsonObject = {}
         for entry in (*objects_at(device_class, "config"), *claim_config):
@@ -89,7 +92,8 @@ class Sources:
             obstacle = _standby_rules.parameter_obstacle(has_mac=has_mac, requests_addresses=requests_addresses)
 
         selectors = (text_at(selector, "cel", "expression") for selector in objects_at(device_class, "selectors"))
-        return PodLink(text_at(parameters, "addressFrom", "pool"), obstacle, any(map(_IPVLAN.search, selectors)))
+        is_ipvlan = any(map(_IPVLAN.search, selectors))
+        return PodLink(text_at(parameters, "addressFrom", "pool"), obstacle, is_ipvlan, parameters)
 
 
 @once_per_reader

@@ -10,7 +10,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from dragoman_addresses._lookups import node_states, readable_scope, usages_in
+from dragoman_addresses._lookups import node_states, pods_by_name, readable_scope, usages_in
 from dragoman_addresses._pod import Pod
 from dragoman_addresses._pod_links import PodLink, read_sources, standby_obstacle
 from dragoman_addresses.claims import Usage, named_pools
@@ -31,7 +31,7 @@ from dragoman_addresses.pool._workloads import deployment_of
 from dragoman_addresses.pool.blocks import ADDRESS_BLOCKS, network_of, whole_segments
 from dragoman_addresses.spec import Pool, valid_pool
 from dragoman_hookspecs import ExplainSubject, JsonObject, ObjectReader
-from dragoman_kit.commands.kinds import ADDRESS_POOLS, PODS
+from dragoman_kit.commands.kinds import ADDRESS_POOLS
 from dragoman_kit.commands.reader import once_per_reader
 from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.nodes import NodeState
@@ -70,7 +70,7 @@ class CommandView:
         return nodes.get(name, None if is_complete else NodeState(name=name))
 
     def pod(self, namespace: str, name: str) -> Pod | None:
-        if not (bodies := _pods_by_name(self.request.objects, namespace)):
+        if not (bodies := pods_by_name(self.request.objects, namespace)):
             return UNKNOWN_POD
         if name not in bodies:
             return None
@@ -79,12 +79,6 @@ class CommandView:
 
     def may_name(self, _namespace: str, /) -> bool:
         return True
-
-
-@once_per_reader
-def _pods_by_name(objects: ObjectReader, namespace: str) -> dict[str, JsonObject]:
-    """Return the pods of a namespace, or none if they cannot be listed."""
-    return {pod["metadata"]["name"]: pod for pod in objects.list(PODS, namespace) or ()}
 
 
 @once_per_reader
@@ -174,7 +168,7 @@ def _of_fixed(request: ExplainSubject, pod: Pod, pool: Pool, slots: Sequence[Slo
         return wait
     item = _fixed.item_of(pool, pod)
     is_update = wait.state is WaitState.OLD_POD and deployment_of(pod)
-    if item and item.allows_standby and not obstacle and (pool.failover_seconds or is_update):
+    if item and item.allows_standby and not obstacle and (item.fails_over or is_update):
         return None  # It waits for something else, or its node says why it cannot stand by.
     return wait
 
@@ -203,7 +197,7 @@ def _whole_pod(request: ExplainSubject) -> Pod:
     pod = Pod.of(request.subject)
     if "spec" in request.subject:
         return pod
-    body = _pods_by_name(request.objects, pod.namespace).get(pod.name)
+    body = pods_by_name(request.objects, pod.namespace).get(pod.name)
     return Pod.of(body) if body else pod
 
 

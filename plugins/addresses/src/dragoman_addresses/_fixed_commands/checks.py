@@ -6,9 +6,10 @@ waits for the old one's address, and the rollout never finishes.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from typing import Final
+from typing import Final, NamedTuple
 
-from dragoman_addresses._fixed_commands import notes
+from dragoman_addresses._fixed_commands import default_routes, notes
+from dragoman_addresses._fixed_commands.default_routes import StandbyLink
 from dragoman_addresses._pod import Pod
 from dragoman_addresses._pod_links import KINDS, PodLink, Sources, standby_obstacle
 from dragoman_addresses.spec import Pool
@@ -22,10 +23,45 @@ _LONG_RUNNING: Final = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet")
 """The kinds whose pods do not end by themselves, so that a pod which waits for an address waits for ever."""
 
 
+class _Use(NamedTuple):
+    """A workload whose pods match an item of ``fixed``."""
+
+    workload: JsonObject
+    template: PodTemplate
+    pool: Pool
+    item: FixedItem
+    links: Mapping[str, PodLink]
+    """All links of its pods, by pool."""
+    obstacle: str
+    """Why its pods cannot stand by, or ""."""
+
+    @property
+    def link(self) -> PodLink:
+        return self.links[self.pool.name]
+
+    @property
+    def can_stand_by(self) -> bool:
+        return self.item.allows_standby and not self.obstacle
+
+    @property
+    def recreates(self) -> bool:
+        return text_at(self.workload, "spec", "strategy", "type") == "Recreate"
+
+    @property
+    def rolls(self) -> bool:
+        """Whether it is a Deployment whose new pods start beside the old ones."""
+        return self.workload["kind"] == "Deployment" and not self.recreates
+
+    @property
+    def will_stand_by(self) -> bool:
+        return self.can_stand_by and (self.item.fails_over or self.rolls)
+
+
 def register(request: RegisterChecks, pools: Callable[[], Mapping[str, Pool]]) -> None:
     """Register the check of workloads. ``pools`` returns the valid pools, once their own check has run."""
     sources = Sources()
     found_notes: list[str] = []
+    standbys: list[StandbyLink] = []
 
     def remember(bodies: Sequence[JsonObject]) -> list[list[Fault]]:
         sources.add(bodies)
@@ -34,15 +70,31 @@ def register(request: RegisterChecks, pools: Callable[[], Mapping[str, Pool]]) -
     def check(workloads: Sequence[JsonObject]) -> list[list[Fault]]:
         with_fixed = {name: pool for name, pool in pools().items() if pool.fixed}
         found_notes.extend(notes.find(workloads, sources, with_fixed))
+        uses = (use for workload in workloads for use in _uses(workload, sources, with_fixed))
+        standbys.extend(StandbyLink(use.item, use.link, use.links) for use in uses if use.will_stand_by)
         return [list(stalls(workload, sources, with_fixed)) for workload in workloads]
 
     request.add_matching(_SOURCES, remember)
     request.add("*", "*", check)
     request.add_notes(lambda: found_notes)
+    request.add_notes(lambda: list(default_routes.notes(standbys, sources, pools())))
 
 
 def stalls(workload: JsonObject, sources: Sources, pools: Mapping[str, Pool]) -> Iterator[ConfigWarning]:
-    """Yield why some pods of a workload could never start, or would miss their fixed addresses."""
+    """Yield why some pods of a workload could never start, would miss their fixed addresses, or would run twice."""
+    for use in _uses(workload, sources, pools):
+        if use.item.spec.stateful_set:
+            yield from _skipped_slots(workload, use.template, use.item, use.pool)
+        elif use.can_stand_by and (use.item.fails_over or not use.template.has_replicas):
+            yield from _shared_parent(use.template, use.item, use.link)
+            yield from _second_pod(use)
+        elif use.can_stand_by and use.rolls:
+            yield _spare_replicas(use)
+        else:
+            yield from _stall(use.template, use.item, use.pool, use.obstacle)
+
+
+def _uses(workload: JsonObject, sources: Sources, pools: Mapping[str, Pool]) -> Iterator[_Use]:
     if not pools or workload.get("kind") not in _LONG_RUNNING or object_at(workload, "metadata").get("ownerReferences"):
         return
     for template in pod_templates(workload):
@@ -51,14 +103,8 @@ def stalls(workload: JsonObject, sources: Sources, pools: Mapping[str, Pool]) ->
         matches = {name: _item_of(workload, template, pools[name]) for name in sorted(links.keys() & pools.keys())}
         items = {name: item for name, item in matches.items() if item}
         for name, item in items.items():
-            if item.spec.stateful_set:
-                yield from _skipped_slots(workload, template, item, pools[name])
-                continue
             obstacle = standby_obstacle(pod, links[name], items) if len(item.slots) == 1 else ""
-            if item.allows_standby and not obstacle and _may_stand_by(template, pools[name]):
-                yield from _shared_parent(template, item, links[name])
-            else:
-                yield from _stall(template, item, pools[name], obstacle)
+            yield _Use(workload, template, pools[name], item, links, obstacle)
 
 
 def _item_of(workload: JsonObject, template: PodTemplate, pool: Pool) -> FixedItem | None:
@@ -74,9 +120,29 @@ def _item_of(workload: JsonObject, template: PodTemplate, pool: Pool) -> FixedIt
     return next(filter(None, matches), None)
 
 
-def _may_stand_by(template: PodTemplate, pool: Pool) -> bool:
-    """Return whether the pool lets all further pods of a workload stand by. By default, only an update's pod may."""
-    return bool(pool.failover_seconds) or not template.has_replicas
+def _second_pod(use: _Use) -> Iterator[ConfigWarning]:
+    """Yield a warning if failover undoes what one replica and ``Recreate`` are usually meant to ensure."""
+    if use.recreates and use.template.count == 1 and use.item.fails_over:
+        text = (
+            f"despite Recreate, two pods run at once in a drain or while a node is lost, because {use.item.slots[0]} "
+            f"of {use.pool.object_title} fails over, so that a replacement starts as a standby"
+        )
+        advice = (
+            "set failoverSeconds only in the items of fixed that need it; "
+            "a program that must never run twice needs a StatefulSet"
+        )
+        yield ConfigWarning("spec.strategy", f"{text}; {advice}")
+
+
+def _spare_replicas(use: _Use) -> ConfigWarning:
+    """Return the warning for a Deployment with rolling updates, several replicas, one address and no failover."""
+    text = (
+        f"only 1 of the {use.template.count} replicas can have the fixed address {use.item.slots[0]} of "
+        f"{use.pool.object_title}; the others wait to start, but after an update they run on as standbys, whose link "
+        "is muted, and get the traffic of Services"
+    )
+    failover = "; for standbys from the start, set failoverSeconds in its item" if use.pool.of_network else ""
+    return ConfigWarning("spec.replicas", f"{text}; list more addresses, or use fewer replicas{failover}")
 
 
 def _shared_parent(template: PodTemplate, item: FixedItem, link: PodLink) -> Iterator[ConfigWarning]:
@@ -117,10 +183,10 @@ def _stall(template: PodTemplate, item: FixedItem, pool: Pool, obstacle: str) ->
     what = f"{what} of {pool.object_title}"
     why = obstacle and f"it cannot stand by, because {obstacle}"
     failover = ""
-    if obstacle and pool.failover_seconds:
+    if obstacle and item.failover_seconds:
         failover = f"; despite failoverSeconds, a further pod cannot stand by, because {obstacle}"
     elif item.allows_standby and pool.of_network and not obstacle:
-        failover = "; with failoverSeconds in the Network, the others would stand by"
+        failover = "; with failoverSeconds in its item, the others would stand by"
 
     if template.per_node:
         is_confined = any(object_at(template.body, "spec").get(key) for key in ("nodeSelector", "affinity", "nodeName"))

@@ -4,23 +4,30 @@
 """
 
 from collections.abc import Iterator, Sequence
+from typing import Final
 
-from dragoman_addresses import _waiting_pods
-from dragoman_addresses._lookups import down_nodes, usages_in
+from dragoman_addresses import _stalled_updates, _waiting_pods
+from dragoman_addresses._lookups import down_nodes, pod_of, usages_in
 from dragoman_addresses._pod import Pod
+from dragoman_addresses._readiness import Readiness
+from dragoman_addresses._stalled_updates import Standby
 from dragoman_addresses.claims import Usage, named_pools, usages
 from dragoman_addresses.controller import _missed_addresses
 from dragoman_addresses.pool import _jobs
 from dragoman_addresses.pool._diagnosis import WaitState
-from dragoman_addresses.pool._fixed import slots_of
+from dragoman_addresses.pool._fixed import item_of, slots_of
 from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, Reservation
 from dragoman_addresses.spec import Pool, valid_pool
 from dragoman_hookspecs import AddressRole, Cause, ExplainSubject, Fact, ObjectReader
-from dragoman_kit.commands.kinds import ADDRESS_POOLS
+from dragoman_kit.commands.kinds import ADDRESS_POOLS, EVENTS
 from dragoman_kit.commands.reader import once_per_reader
-from dragoman_kit.json_access import object_at
+from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.pools import ipset
 from dragoman_kit.wording import some
+
+_CONTAINER_FAILS: Final = ("Unhealthy", "BackOff", "Failed")
+"""The reasons of the kubelet's events about a failed probe, a crash loop, and a container that cannot be created."""
+_GIVE_WAY_SECONDS: Final = 10
 
 
 def explain(request: ExplainSubject) -> Iterator[Cause | Fact]:
@@ -83,7 +90,7 @@ def _explain_role(request: ExplainSubject, pod: Pod, pool: Pool, assigned: Seque
         yield _standby(request, pod, pool, own, addresses, others)
     elif standbys := sorted(f"{usage.pod} on node {usage.node}" for usage in others if usage.standby):
         yield Fact(text=f"it answers for {addresses}; on standby: {some(standbys)}", interface=own.interface)
-    elif own.role and pool.failover_seconds:
+    elif own.role and _failover_seconds(pool, pod):
         yield Fact(text=f"it answers for {addresses}; no pod is on standby", interface=own.interface)
 
 
@@ -98,20 +105,59 @@ def _standby(
         advice = "a standby takes over once the address is free and no other machine answers for it; see its events"
         return Cause(text=text, advice=advice)
 
-    text += f" while pod {holder.namespace}/{holder.pod} on node {holder.node} has that"
+    seconds = _failover_seconds(pool, pod)
     wait = _waiting_pods.diagnosis(request, pod).of_fixed(pool, slots_of(pool, pod))
-    if wait and wait.state is WaitState.OLD_POD and pod.ready_status == "False":
-        advice = "that old pod ends only once this one is ready; if this one needs the link to become ready"
-        return Cause(text=text, advice=f"{advice}, {wait.advice}")
     # With failover, the controller moves the address from a node that is down or deleted.
     has_lost_node = wait and wait.state in (WaitState.NODE_DOWN, WaitState.NODE_DELETED)
-    stays_on_lost_node = has_lost_node and not pool.failover_seconds
-    if wait and (stays_on_lost_node or wait.state is WaitState.NOT_ENTITLED):
+    if wait and ((has_lost_node and not seconds) or wait.state is WaitState.NOT_ENTITLED):
         return Cause(text=f"{own.interface} is a standby, and passes no packets while {wait.text}", advice=wait.advice)
-    advice = "nothing: a standby takes over when that pod has ended"
-    if pool.failover_seconds:
-        advice += f", or has been unready or without a working link for {pool.failover_seconds} s"
-    return Cause(text=text, advice=advice)
+
+    text += f" while pod {holder.namespace}/{holder.pod} on node {holder.node} has that"
+    holder_body = pod_of(request.objects, holder)
+    standby = Standby(pod, Readiness.of(request.subject), Pod.of(holder_body))
+    if standby.readiness.is_unready:
+        return _unready_standby(request, standby, text)
+    if standby.readiness.is_ready and Readiness.of(holder_body).is_unready and not standby.holder.is_terminating:
+        delay = f"{seconds} s" if seconds else f"{_GIVE_WAY_SECONDS} s, or longer if it has lost the address before"
+        advice = (
+            f"the controller moves the address to a ready standby once that pod has been unready for {delay}; "
+            "if it stays, see that pod's events and 'dragoman status --cluster'"
+        )
+        return Cause(text=f"{text}, although that pod is not ready", advice=advice)
+
+    failure = f"unready or without a working link for {seconds} s" if seconds else f"unready for {_GIVE_WAY_SECONDS} s"
+    return Cause(
+        text=text, advice=f"nothing: a ready standby takes over when that pod has ended, or has been {failure}"
+    )
+
+
+def _unready_standby(request: ExplainSubject, standby: Standby, role: str) -> Cause:
+    """Return the cause for a standby that is not ready. ``role`` says for whom it stands by."""
+    state = standby.readiness.container_state
+    if message := _kubelet_warning(request.nearby, standby.pod):
+        state += f" (the kubelet reports: {message})"
+    if standby.is_of_update:
+        advice = f"the old pod ends only once this one is ready, so {_stalled_updates.advice(standby.pod)}"
+    else:
+        advice = (
+            "only a ready standby replaces a holder that is not ready; if this pod needs that network to become ready, "
+            "give it a second link there with an ordinary address"
+        )
+    return Cause(text=f"{state}; {role}", advice=advice)
+
+
+def _kubelet_warning(objects: ObjectReader, pod: Pod) -> str:
+    """Return the kubelet's latest message about a container of the pod that fails, or ""."""
+    events = (event for event in objects.list(EVENTS, pod.namespace) or () if event.get("reason") in _CONTAINER_FAILS)
+    own = (event for event in events if text_at(event, "involvedObject", "uid") == pod.uid)
+    # The API server writes UTC, so the times sort as text.
+    latest = max(own, key=lambda event: text_at(event, "lastTimestamp"), default={})
+    return " ".join(text_at(latest, "message").split())
+
+
+def _failover_seconds(pool: Pool, pod: Pod) -> int:
+    item = item_of(pool, pod)
+    return item.failover_seconds if item else 0
 
 
 def _explain_addresses(

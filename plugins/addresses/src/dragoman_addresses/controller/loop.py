@@ -26,6 +26,7 @@ lazy from dragoman_addresses.controller._restored import RestoredObjects
 lazy from dragoman_addresses.controller._role_counts import RoleCounts
 lazy from dragoman_addresses.controller._segments import Segments
 lazy from dragoman_addresses.controller._stable import Reservations
+lazy from dragoman_addresses.controller._stalled_events import StalledEvents
 lazy from dragoman_addresses.controller._watches import Watches
 lazy from dragoman_addresses.controller._whereabouts import KeptEntries
 lazy from dragoman_kit import controllers
@@ -54,6 +55,7 @@ class AddressController:
         last_uses = LastUses(cluster, self._context, watches)
         fixed_uses = FixedUses(cluster, self._context, watches, self._settings.retention_seconds)
         missed_events = MissedEvents(cluster, self._context, watches)
+        stalled_events = StalledEvents(cluster, self._context, watches)
         outside_pool = OutsidePool(cluster, self._context, watches, self._settings.retention_seconds)
         dead_nodes = DeadNodes(cluster, self._context, watches, self._settings.grace_seconds)
         ipam_claims = IpamClaims(controllers.RepairLimiter(cluster), self._context, watches)
@@ -63,7 +65,7 @@ class AddressController:
         collectors = (accounting, duplicates, failovers, RoleCounts(watches))
         request.metrics(lambda: "".join(generate_latest(part).decode() for part in collectors))
         queues: list[controllers.WorkQueue[Any]] = [*accounting.queues, *duplicates.queues, *restored.queues]
-        queues += (*reservations.queues, *dead_nodes.queues, *ipam_claims.queues, *entries.queues)
+        queues += (*reservations.queues, *dead_nodes.queues, *ipam_claims.queues, *entries.queues, stalled_events.queue)
         queues += (last_uses.queue, fixed_uses.queue, outside_pool.queue, failovers.queue, *missed_events.queues)
         with closing(accounting), closing(ipam_claims), closing(entries), closing(failovers):
             controllers.run(request.stopped, watches.informers, queues)

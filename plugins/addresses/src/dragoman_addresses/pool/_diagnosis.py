@@ -136,10 +136,14 @@ class Diagnosis:
 
         obstacle = obstacle or _standby_rules.pod_obstacle(self._pod, slots[0])
         item = _fixed.item_of(pool, self._pod)
-        if obstacle and (pool.failover_seconds or first.state is WaitState.OLD_POD):
+        has_failover = bool(item and item.failover_seconds)
+        if obstacle and (has_failover or first.state is WaitState.OLD_POD):
             return first._replace(text=f"{first.text}; it cannot stand by, because {obstacle}")
-        if item and item.allows_standby and pool.of_network and not (obstacle or pool.failover_seconds):
-            return first._replace(advice=f"{first.advice}; with failoverSeconds there, it would stand by")
+
+        could_stand_by = item and item.allows_standby and not (obstacle or _workloads.is_of_job(self._pod))
+        stands_by_anyway = has_failover or (first.state is WaitState.OLD_POD and _workloads.deployment_of(self._pod))
+        if could_stand_by and pool.of_network and not stands_by_anyway:
+            return first._replace(advice=f"{first.advice}; with failoverSeconds in its item, it would stand by")
         return first
 
     def of_stable(self, reservation: Reservation) -> Wait | None:

@@ -1,0 +1,74 @@
+"""Adds to ``dragoman status`` the standbys that wait in vain: in a stalled update, or ready behind an unready holder.
+
+Without a standby, it reads no pods.
+"""
+
+import time
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+
+from dragoman_addresses import _stalled_updates
+from dragoman_addresses._lookups import down_nodes, pod_of, usages_in
+from dragoman_addresses._missing_pools import pools_in_use
+from dragoman_addresses._pod import Pod
+from dragoman_addresses._readiness import Readiness
+from dragoman_addresses._stalled_updates import Standby
+from dragoman_addresses.claims import Usage, usages
+from dragoman_hookspecs import Cause, ExplainStatus, ObjectReader, Problem
+from dragoman_kit.commands.kinds import RESOURCE_CLAIMS
+from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.pools import ipset
+
+
+def problems(request: ExplainStatus) -> Iterator[Problem | Cause]:
+    """Yield the problems and notes. Beside an agent, which may not list claims, it yields none."""
+    pools = () if request.is_local else pools_in_use(request.objects) or ()
+    if not any(object_at(pool, "spec").get("fixed") for pool in pools):
+        return
+
+    now = time.time()
+    for (namespace, address), standbys in sorted(_standbys(request).items()):
+        of_address = (usage for usage in usages_in(request.objects, namespace) if usage.address == address)
+        holders = [usage for usage in of_address if usage.pool and usage.live]
+        if len(holders) == 1:  # Otherwise the address is moving.
+            yield from _of_address(request.objects, holders[0], standbys, now)
+
+
+def _standbys(request: ExplainStatus) -> dict[tuple[str, int], list[Usage]]:
+    """Return the standbys that the request asks about, by namespace and by their link's lowest address."""
+    by_address = defaultdict(list)
+    for claim in request.objects.list(RESOURCE_CLAIMS) or ():
+        # Most claims have no role, so look before decoding.
+        if any(text_at(entry, "data", "addresses", "role") for entry in objects_at(claim, "status", "devices")):
+            own = (usage for usage in usages(claim) if usage.pool and usage.standby)
+            first = min(own, key=lambda usage: usage.address, default=None)
+            if first and request.node in ("", first.node):
+                by_address[first.namespace, first.address].append(first)
+    return by_address
+
+
+def _of_address(
+    objects: ObjectReader, holder: Usage, standbys: Sequence[Usage], now: float
+) -> Iterator[Problem | Cause]:
+    address, holder_body = f"the fixed address {ipset.ip(holder.address)}", pod_of(objects, holder)
+    holder_pod, holder_readiness = Pod.of(holder_body), Readiness.of(holder_body)
+    bodies = (pod_of(objects, usage) for usage in standbys)
+    pods = [Standby(Pod.of(body), Readiness.of(body), holder_pod) for body in bodies]
+
+    ready = [standby for standby in pods if standby.readiness.is_ready and not standby.pod.is_terminating]
+    # A holder that is ending, or whose node is down, is unready too, and has reports of its own.
+    has_failed = holder_readiness.is_unready and not (holder_pod.is_terminating or down_nodes(objects)(holder.node))
+    if not (ready and has_failed):
+        yield from filter(None, (standby.problem(address, now) for standby in pods))
+        return
+
+    longest = max(ready, key=lambda standby: standby.readiness.age(now))
+    text = (
+        f"{holder_readiness.container_state}, but pod {holder.namespace}/{holder.pod} has {address}, "
+        f"while pod {longest.pod.name} is ready and stands by"
+    )
+    if min(holder_readiness.age(now), longest.readiness.age(now)) < _stalled_updates.STALLED_SECONDS:
+        yield Cause(text=text, advice="the controller moves the address unless that pod becomes ready")
+    else:
+        advice = f"see the events of pod {holder.pod}, and check that the controller runs and is up to date"
+        yield Problem(reason="AddressHolderUnready", message=text, advice=advice, pod_uids=(holder.pod_uid,))
