@@ -69,7 +69,8 @@ AREAS = {
     # These need an API server, so each survivor takes seconds.
     "stable-addresses": Area(
         sources=tuple(
-            f"dragoman_addresses/pool/{name}.py" for name in ("_stable", "_reservations", "_choices", "_first_use")
+            f"dragoman_addresses/pool/{name}.py"
+            for name in ("_stable", "_leases", "_reconciler", "_reservations", "_choices", "_first_use")
         ),
         tests=(
             "plugins/addresses/tests/pool/test_reservations.py",

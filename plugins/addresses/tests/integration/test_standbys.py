@@ -1,5 +1,6 @@
 """Standbys for a fixed address on several nodes. The tests play core, which mutes a link before it reports that."""
 
+import threading
 from dataclasses import replace
 
 import pytest
@@ -10,21 +11,22 @@ from dragoman_addresses.spec import addresses_of
 from dragoman_hookspecs import AddressRole, ChooseRole, DeviceError
 
 from .fixed import LAN, RANGE, create, end, host, item, schedule
-from .world import PODS, until
+from .world import PODS, Filtered, until
 
-ACTIVE, STANDBY = AddressRole.ACTIVE, AddressRole.STANDBY
+ACTIVE, STANDBY, UNCONFIRMED = AddressRole.ACTIVE, AddressRole.STANDBY, AddressRole.UNCONFIRMED
+TAKEN = (ACTIVE, AddressRole.PERMANENT)
 
 
-def request_of(world, name, node, revision, deployment="hub"):
+def request_of(world, name, node, revision, deployment="hub", app="hub"):
     owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": f"{deployment}-{revision}", "uid": revision}
-    (request,) = schedule(world, name, node, {"app": "hub", "pod-template-hash": revision}, owner=owner)
+    (request,) = schedule(world, name, node, {"app": app, "pod-template-hash": revision}, owner=owner)
     return request
 
 
 class Pod:
-    def __init__(self, world, agent, name, node, revision):
+    def __init__(self, world, agent, name, node, revision, app="hub"):
         self.agent = agent
-        self.request = request_of(world, name, node, revision)
+        self.request = request_of(world, name, node, revision, app=app)
         self.lease = agent.assign(self.request)
 
     def wanted(self, role=STANDBY):
@@ -63,6 +65,57 @@ def test_a_holder_releases_only_after_its_link_is_muted_and_leaves_no_pod_its_ma
 
     until(lambda: old.wanted(STANDBY) and not reservation(world).holders, "it is released")
     assert reservation(world).mac != old.lease.assigned.mac
+
+
+def marked_holder(world, cluster):
+    """Return a pod whose link has got the role active, because the controller has marked its reservation."""
+    create(world, item(50))
+    pod = Pod(world, world.agent("a", cluster=cluster), "old", "a", "aaa")
+    _failover.recorded(reservation(world), _failover.Failover(seconds=3)).write(world.api)
+    until(lambda: pod.wanted(ACTIVE) is ACTIVE, "it has a role")
+    return pod
+
+
+def test_only_a_new_read_confirms_a_link_that_has_lost_its_carrier(world):
+    cluster = Filtered(world.api)
+    pod = marked_holder(world, cluster)
+    cluster.refuse(503, ["get"], RESERVATIONS)
+    assert pod.wanted(UNCONFIRMED) is None
+
+    cluster.refuse(503, [], "")
+    until(lambda: pod.wanted(UNCONFIRMED) is ACTIVE, "it is confirmed")
+
+
+def test_a_successor_that_was_displaced_while_it_stored_its_role_is_not_answered_from_memory(world):
+    create(world, item(50))
+    cluster = Filtered(world.api)
+    old = Pod(world, world.agent("a"), "old", "a", "aaa")
+    new = Pod(world, world.agent("b", cluster=cluster), "new", "b", "bbb")
+    end(world, old.agent, old.lease)
+    until(lambda: new.wanted() in TAKEN, "it takes the reservation")
+
+    is_reachable = threading.Event()
+    cluster.before = lambda *_: is_reachable.wait(60)
+    _failover.released(reservation(world), "another-pod").write(world.api)
+    assert new.wanted(ACTIVE) in (None, STANDBY)
+
+    is_reachable.set()
+    until(lambda: new.wanted(ACTIVE) is STANDBY, "it stays muted")
+
+
+def test_one_watch_serves_all_standbys_of_a_pool(world):
+    create(world, *(item(number, podLabels={"app": f"app-{number}"}) for number in (50, 51, 52)))
+    cluster = Filtered(world.api)
+    a, b = world.agent("a"), world.agent("b", cluster=cluster)
+    pairs = [
+        (Pod(world, a, f"old-{app}", "a", "aaa", app), Pod(world, b, f"new-{app}", "b", "bbb", app))
+        for app in ("app-50", "app-51", "app-52")
+    ]
+    for old, new in pairs:
+        until(lambda new=new: new.wanted() is STANDBY, "it stands by")
+        end(world, a, old.lease)
+        until(lambda new=new: new.wanted() in TAKEN, "it takes over")
+    assert cluster.count("watch", f"{RESERVATIONS}?fieldSelector") == 1
 
 
 @pytest.mark.parametrize(

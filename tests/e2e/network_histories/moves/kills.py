@@ -7,7 +7,8 @@ from pathlib import Path
 
 from dragoman.reconcile.address_roles import AddressRoles
 from dragoman_addresses.controller._failover.reconciler import Failovers
-from dragoman_addresses.pool._roles import Roles
+from dragoman_addresses.pool._reconciler import Reconciler
+from dragoman_addresses.pool._reservation_rules import Write
 from dragoman_hookspecs import AddressRole
 from dragoman_kit import pod
 from dragoman_testkit.sandbox.runtime import enter_network
@@ -15,6 +16,7 @@ from dragoman_testkit.sandbox.runtime import enter_network
 HOLDER_STEPS = ("stored standby", "muted", "released", "stored unconfirmed")
 SUCCESSOR_STEPS = ("taken", "probed", "stored active", "unmuted", "announced")
 CONTROLLER_STEP = "named"
+_WRITE_STEPS = {Write.TAKE: "taken", Write.RELEASE: "released"}
 PRELUDE = f"{__name__}:install"
 FOLDER = "KILLS_FOLDER"
 """The variable with a folder. A file in it that is named after a step kills the process once."""
@@ -32,7 +34,7 @@ def install():
     _kill_after(pod, "probe_muted", lambda *_: "probed")
     _kill_after(pod, "unmute_link", lambda *_: "unmuted" if AddressRole.ACTIVE in stored_roles else "")
     _kill_after(pod, "announce_link", lambda *_: "announced")
-    _kill_after(Roles, "_write", lambda _self, _link, reservation: "taken" if reservation.holders else "released")
+    _kill_after(Reconciler, "_write", lambda _self, _changed, decision: _WRITE_STEPS.get(decision.write))
     _kill_after(Failovers, "_write", lambda *_: CONTROLLER_STEP)
 
     store = AddressRoles._store

@@ -20,9 +20,9 @@ from dragoman_addresses.pool._identity import Identity, identify
 from dragoman_addresses.pool._ip_pools import IpPoolReader, container_id
 from dragoman_addresses.pool._maintenance import Maintenance
 from dragoman_addresses.pool._pods import StartingPods
+from dragoman_addresses.pool._reconciler import Reconciler
 from dragoman_addresses.pool._requested import requested
 from dragoman_addresses.pool._reservations import DAEMON_SET, MACHINE_INSTANCE, STATE_KEY, read_reservation
-from dragoman_addresses.pool._roles import Roles
 from dragoman_addresses.pool._stable import CrdOutdated, StableAddresses, setup_advice
 from dragoman_addresses.pool._standbys import Standbys
 from dragoman_addresses.pool._taken import TakenAddresses
@@ -35,11 +35,9 @@ from dragoman_addresses.pool.cache import PoolCache
 from dragoman_addresses.spec import Pool, StoredPool, addresses_of, drawn_of
 from dragoman_hookspecs import (
     AddressLease,
-    AddressRole,
     AssignAddresses,
     AssignedAddresses,
     AttachPending,
-    ChooseRole,
     Cluster,
     Context,
     DeviceError,
@@ -78,10 +76,10 @@ class Session:
         """The addresses of each lease, including the stable ones."""
 
         ip_pools = IpPoolReader(cluster, container_id(context.driver_name, context.node_name))
-        self.roles = Roles(context, cluster, known.role_changed)
-        self._stable = StableAddresses(context, cluster, known, ip_pools, self.roles)
+        self.reconciler = Reconciler(context, cluster, known)
+        self._stable = StableAddresses(context, cluster, ip_pools, self.reconciler)
         self._pods = StartingPods(cluster)
-        self._standbys = Standbys(cluster, context.node_name, self._pods, self._stable, self.roles)
+        self._standbys = Standbys(cluster, context.node_name, self._pods, self._stable, self.reconciler)
         self._warning_checks = WarningChecks(context.logger)
 
         self._lock = threading.Lock()
@@ -101,7 +99,7 @@ class Session:
             driver=self._driver,
             warnings=self._warning_checks,
             read_pool=self._cache.pool,
-            is_leased=self._stable.has_lease,
+            is_leased=self.reconciler.has_lease,
             is_assigned=self._assigned.__contains__,
         )
         self._whereabouts = Whereabouts(
@@ -220,7 +218,7 @@ class Session:
         try:
             wanted = requested(request, pool, all_pools)
             lasting = self._lasting_identity(pool, request, identity, guest)
-            with self._stable.reassigning(request.lease, lasting):
+            with self.reconciler.reassigning(request.lease, lasting.blank.name if lasting else None):
                 assigned = self._assign_from(pool, request, wanted, lasting, orphans)
         except Exhausted as error:
             # Normally the controller asks nodes for their free addresses, once it has marked the pool as low. That
@@ -316,21 +314,10 @@ class Session:
         finally:
             self._lock.release()
 
-    def choose_role(self, request: ChooseRole) -> AddressRole | None:
-        """Return the role that a link should have, and record the end of a role."""
-        answer, assigned = self.roles.choose(request), request.lease.assigned
-        if answer is AddressRole.PERMANENT and assigned and assigned.role is None:
-            self._stable.end_role(request.lease.id, assigned)
-        return answer
-
-    def is_standby(self, lease: str) -> bool:
-        """Return whether another lease is the first holder of this one's addresses."""
-        return not self._stable.is_first_holder(lease)
-
     def release(self, lease: AddressLease) -> None:
         """Release a lease's ordinary addresses and its reservation."""
         self._assigned.pop(lease.id, None)
-        self._stable.release(lease)
+        self.reconciler.release(lease)
         self._release_ordinary(lease.id)
 
     def _release_ordinary(self, lease: str) -> None:
@@ -344,8 +331,7 @@ class Session:
     def close(self) -> None:
         """Stop all threads and watches, and clear the reported problems."""
         self._closed.set()
-        self._stable.close()
-        self.roles.close()
+        self.reconciler.close()
         self._warning_checks.close()
         self._wakeup.set()
         with self._lock:  # waits for a request in flight

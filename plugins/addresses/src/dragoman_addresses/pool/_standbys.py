@@ -1,6 +1,6 @@
 """Assigns a fixed address that another pod holds to a standby, and gives a holder its role.
 
-A standby writes nothing, so any number can start. ``_roles`` takes the reservation for one of them once it is free.
+A standby writes nothing, so any number can start. ``_reconciler`` takes the reservation for one once it is free.
 """
 
 import threading
@@ -11,14 +11,15 @@ from dragoman_addresses.pool import _fixed, _standby_rules, _workloads
 from dragoman_addresses.pool._choices import Choices
 from dragoman_addresses.pool._identity import Identity
 from dragoman_addresses.pool._pods import StartingPods, find_holder_pod
+from dragoman_addresses.pool._reconciler import Reconciler
+from dragoman_addresses.pool._reservation_rules import NO_ROLE_KEY
 from dragoman_addresses.pool._reservations import SPEC_KEY, STATE_KEY, Holder, Reservation, random_mac, read_reservation
-from dragoman_addresses.pool._roles import NO_ROLE_KEY, Roles
 from dragoman_addresses.pool._stable import StableAddresses
 from dragoman_addresses.pool._waiting import AddressHeld, AddressUnavailable
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import AddressRole, AssignAddresses, AssignedAddresses, Cluster
 from dragoman_kit.pools import ipset, kinds
-from dragoman_kit.pools.fixed import Slot
+from dragoman_kit.pools.fixed import FixedItem, Slot
 
 _IPVLAN_MODES = ("l2", "l3", "l3s")
 _NEW_RANGE = "it also needs an address from a range that was added or changed after that pod started"
@@ -27,12 +28,14 @@ _NEW_RANGE = "it also needs an address from a range that was added or changed af
 class Standbys:
     """Assigns fixed addresses. Thread-safe."""
 
-    def __init__(self, cluster: Cluster, node: str, pods: StartingPods, stable: StableAddresses, roles: Roles) -> None:
+    def __init__(
+        self, cluster: Cluster, node: str, pods: StartingPods, stable: StableAddresses, reconciler: Reconciler
+    ) -> None:
         self._cluster = cluster
         self._node = node
         self._pods = pods
         self._stable = stable
-        self._roles = roles
+        self._reconciler = reconciler
         self._lock = threading.Lock()
 
     def hold_or_stand_by(
@@ -44,17 +47,19 @@ class Standbys:
             held = self._stable.assign(request, identity, pool, choices)
         except AddressUnavailable as busy:
             if not _fixed.vacate(self._cluster, identity, pool, request.lease.id):
-                return self._stable.record(request.lease.id, self._stand_by(request, identity, pool, busy))
+                return self._stand_by(request, identity, pool, busy)
             held = self._stable.assign(request, identity, pool, choices)
-        return self._stable.record(request.lease.id, self._with_role(request, identity, pool, held))
+        answer = self._with_role(request, identity, pool, held)
+        self._reconciler.record(request.lease.id, answer)
+        return answer
 
     def is_further_link(self, request: AssignAddresses, identity: Identity) -> bool:
         """Return whether another link of the pod has a role for these fixed addresses."""
-        return request.pod_uid in self._roles.pods_of(identity.blank.name, except_lease=request.lease.id)
+        return request.pod_uid in self._reconciler.pods_with_role(identity.blank.name, except_lease=request.lease.id)
 
     def _check_ipvlan(self, request: AssignAddresses, identity: Identity) -> None:
         """Raise ``AddressUnavailable`` for an ipvlan link whose addresses another link on this node has."""
-        if _is_ipvlan(request) and self._roles.pods_of(identity.blank.name, except_lease=request.lease.id):
+        if _is_ipvlan(request) and self._reconciler.pods_with_role(identity.blank.name, except_lease=request.lease.id):
             raise AddressUnavailable(
                 f"the fixed address {identity.fixed} is in use on this node, and this pod waits for it; "
                 f"it cannot stand by, because {_standby_rules.IPVLAN_ON_SAME_NODE}"
@@ -64,22 +69,22 @@ class Standbys:
         self, request: AssignAddresses, identity: Identity, pool: Pool, held: AssignedAddresses
     ) -> AssignedAddresses:
         """Return the answer for a link that has just become the holder."""
-        pod = self._pods.find(request) if _is_movable(identity, pool) else None
-        if pod is None or (identity.fixed and identity.fixed.mac):
+        item = _movable_item(identity, pool)
+        if item is None or item.spec.mac or (pod := self._pods.find(request)) is None:
             return held
         if _obstacle(request, identity, pod):
             return replace(held, state=held.state | {NO_ROLE_KEY: True})
-        return replace(held, role=AddressRole.ACTIVE) if pool.failover_seconds else held
+        return replace(held, role=AddressRole.ACTIVE) if item.fails_over else held
 
     def _stand_by(
         self, request: AssignAddresses, identity: Identity, pool: Pool, busy: AddressUnavailable
     ) -> AssignedAddresses:
         """Return the answer for a standby. If the pod has to wait, raise ``busy``, with the reason if there is one."""
-        slot = identity.fixed
-        if slot is None or request.lease.assigned or not _is_movable(identity, pool):
+        slot, item = identity.fixed, _movable_item(identity, pool)
+        if slot is None or item is None or request.lease.assigned:
             raise busy
         pod = self._pods.find(request)
-        if pod is None or not (pool.failover_seconds or _workloads.deployment_of(pod)):
+        if pod is None or not (item.failover_seconds or _workloads.deployment_of(pod)):
             raise busy
         stored = read_reservation(self._cluster, identity.blank.name)
         if stored is None or len(stored.holders) != 1:
@@ -88,7 +93,7 @@ class Standbys:
         (holder,) = stored.holders
         if holder.lease == request.lease.id or holder.pod_uid == request.pod_uid or holder.instance:
             raise busy
-        if not (pool.failover_seconds or self._is_rolling_update(stored, holder, pod)):
+        if not (item.failover_seconds or self._is_rolling_update(stored, holder, pod)):
             raise busy
         if obstacle := _obstacle(request, identity, pod) or self._ipvlan_obstacle(request, holder):
             raise _with_obstacle(busy, obstacle)
@@ -116,7 +121,7 @@ class Standbys:
             if self.is_further_link(request, identity):
                 raise busy
             self._check_ipvlan(request, identity)
-            self._roles.add(request.lease.id, answer, request.pod_uid)
+            self._reconciler.record(request.lease.id, answer, request.pod_uid)
         return answer
 
     def _ipvlan_obstacle(self, request: AssignAddresses, holder: Holder) -> str:
@@ -133,10 +138,10 @@ def _with_obstacle(busy: AddressUnavailable, obstacle: str) -> AddressUnavailabl
     return busy
 
 
-def _is_movable(identity: Identity, pool: Pool) -> bool:
-    """Return whether these are fixed addresses for which all pods of their item compete. A guest migrates instead."""
-    items = (item for item in pool.fixed if not item.spec.stateful_set)
-    return not identity.instance and any(item.slots == (identity.fixed,) for item in items)
+def _movable_item(identity: Identity, pool: Pool) -> FixedItem | None:
+    """Return the item of these fixed addresses if all its pods compete for them. A guest migrates instead."""
+    items = (item for item in pool.fixed if not item.spec.stateful_set and item.slots == (identity.fixed,))
+    return None if identity.instance else next(items, None)
 
 
 def _addresses(slot: Slot, stored: Reservation, pool: Pool) -> list[int] | None:

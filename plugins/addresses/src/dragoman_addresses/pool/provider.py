@@ -79,10 +79,10 @@ class PoolProvider:
         That is so for the target of a guest's migration, until the source has released the addresses.
         """
         session = self._session
-        return session is None or session.is_standby(request.lease.id)
+        return session is None or not session.reconciler.is_first_holder(request.lease.id)
 
     @hookimpl
     def choose_role(self, request: ChooseRole) -> AddressRole | None:
         """Return whether the link holds its fixed address, or stands by for it."""
         session = self._session
-        return session.choose_role(request) if session else None
+        return session.reconciler.choose_role(request) if session else None
