@@ -31,7 +31,8 @@ from dragoman.kube.client.known_objects import Key, key_of
 from dragoman.kube.client.pages import split_query
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.client.retry import persistently
-from dragoman.kube.cluster import KubeCluster, until_stopped
+from dragoman.kube.cluster import KubeCluster
+from dragoman.kube.stopping import until_stopped
 from dragoman_hookspecs import JsonObject
 
 _READ_COMPLETELY: Final = re.compile(
@@ -82,7 +83,7 @@ class _Packer:
         return packed
 
 
-type _Inbox = queue.SimpleQueue[tuple[str, _Packed] | Future[None]]
+type _Inbox = queue.SimpleQueue[tuple[str, _Packed] | Future[None] | None]
 """A subscriber's events. If the watch ends, its future follows them, so that the subscriber can raise its error."""
 
 

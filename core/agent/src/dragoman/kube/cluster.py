@@ -6,11 +6,11 @@ Each call is submitted to the client's event loop, and the calling thread waits 
 import asyncio
 import queue
 import threading
-from collections.abc import Awaitable, Callable, Coroutine, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Coroutine, Sequence
 from concurrent.futures import Future
 from datetime import datetime
 from functools import partial
-from typing import Any, Final
+from typing import Any
 
 from dragoman.aio.clock import Clock
 from dragoman.aio.threads import interruptible_result
@@ -19,10 +19,8 @@ from dragoman.kube.client.collection import follow
 from dragoman.kube.client.errors import ApiError, ServerUnavailable
 from dragoman.kube.client.pages import read_all
 from dragoman.kube.client.rest import APPLY_PATCH, KubeClient, decode
+from dragoman.kube.stopping import until_stopped
 from dragoman_hookspecs import JsonObject
-
-_POLL_SECONDS: Final = 0.2
-"""Seconds between checks of a watch's stop event."""
 
 
 class KubeCluster:
@@ -69,7 +67,7 @@ class KubeCluster:
     def watch(self, path: str, changed: Callable[[str, JsonObject], None], stopped: threading.Event) -> None:
         """Follow a collection until ``stopped``; ``changed`` is called in the caller's thread."""
         # The watch runs in the event loop, and puts functions into this queue, which the caller's thread then calls.
-        calls: queue.SimpleQueue[Callable[[], object]] = queue.SimpleQueue()
+        calls: queue.SimpleQueue[Callable[[], object] | None] = queue.SimpleQueue()
 
         def emit(type_: str, item: JsonObject) -> None:
             calls.put(partial(changed, type_, item))
@@ -142,12 +140,3 @@ class KubeCluster:
         except (ServerUnavailable, RuntimeError) as error:
             work.close()  # Otherwise Python warns that it was never awaited.
             raise ServerUnavailable("the connection to the API server was closed") from error
-
-
-def until_stopped[T](items: queue.SimpleQueue[T], stopped: threading.Event) -> Iterator[T]:
-    """Yield the items of a queue as they arrive."""
-    while not stopped.is_set():
-        try:
-            yield items.get(timeout=_POLL_SECONDS)
-        except queue.Empty:
-            continue
