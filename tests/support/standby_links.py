@@ -141,9 +141,8 @@ def check_silence_and_takeover(lan):
         kit.drop_vlan_tags(lan.pod.netns, "net1", [100])
         for send in (frames.packet_socket, frames.qdisc_bypass):
             lan.send_raw(send)
-        dropped = contextlib.suppress(PermissionError)
         for own, client in CLIENT.items():
-            with lan.pod.entered(), socket.socket(family(own), socket.SOCK_DGRAM) as udp, dropped:
+            with lan.pod.entered(), socket.socket(family(own), socket.SOCK_DGRAM) as udp:
                 udp.sendto(b"x", (client, 9))
             assert not lan.reaches(own, seconds=0.1)
         assert lan.sent(capture) == []

@@ -160,6 +160,11 @@ def drop() -> bytes:
     return _verdict(number(_VERDICT_CODE, _DROP))
 
 
+def discard() -> bytes:
+    """``fwd to 0``, which loses a frame as ``drop`` does, but reports it as sent"""
+    return _expression("immediate", _REGISTER, _word(0)) + _expression("fwd", _REGISTER)
+
+
 def goto(chain: str) -> bytes:
     """``goto CHAIN``"""
     return _verdict(number(_VERDICT_CODE, _GOTO), string(_VERDICT_CHAIN, chain))

@@ -7,6 +7,7 @@
 ``delete_inside`` deletes a link that was created in the pod.
 ``drop_vlan_tags`` keeps a pod from sending into certain VLANs.
 ``mute_link`` silences a standby's link. ``probe_muted``, ``unmute_link`` and ``announce_link`` are its takeover.
+``reset_connections`` tells a holder's clients that it hands over.
 ``MutingCheck`` finds the standbys whose rules are gone.
 ``probe_early`` probes before the move, and ``end_early_probes`` cleans up after a crash in that.
 ``conflicts_on_host`` probes for addresses that a link of the node is about to get.
@@ -24,6 +25,7 @@ from dragoman_kit.pod._links import find_inside, move_in, snapshot
 from dragoman_kit.pod._muting import MutingCheck, mute_link, muting_obstacle, set_muted, unmute_link
 from dragoman_kit.pod._neighbours import address_holders, announce
 from dragoman_kit.pod._open_link import open_link
+from dragoman_kit.pod._resets import reset_connections
 from dragoman_kit.pod._restore import move_back
 from dragoman_kit.pod._routing.numbers import FALLBACK_METRIC
 from dragoman_kit.pod._takeover import announce_link, probe_muted
@@ -54,6 +56,7 @@ __all__ = [
     "open_link",
     "probe_early",
     "probe_muted",
+    "reset_connections",
     "set_muted",
     "snapshot",
     "unmute_link",

@@ -3,9 +3,12 @@
 Sysctls are not enough, because none stops the kernel's MLD reports and neighbour advertisements. The tables are in the
 pod's network namespace, so a link that leaves the pod is not muted. A standby has three:
 
-    family       drops
-    inet, arp    the IP and ARP packets that the pod's kernel sends or receives on the link
-    netdev       all other frames, such as those of packet sockets, but for the agent's probes
+    family    drops
+    inet      the IP packets that the pod's kernel receives on the link
+    arp       the ARP packets that it sends or receives there, and those for the link's addresses on other links
+    netdev    all other frames, both ways, but for the agent's probes
+
+A program's packets are lost only in ``netdev``, as on a silent wire. A drop in ``inet`` would fail its send.
 
 The table ``netdev`` lets ARP and neighbour discovery in, so that a probe's socket hears its answers. The other two
 tables keep those packets from the kernel.
@@ -26,20 +29,26 @@ from collections.abc import Iterable, Iterator, Sequence
 from dragoman_hookspecs import Netns
 from dragoman_kit import netns
 from dragoman_kit.host import tags
-from dragoman_kit.netlink import Netlink, _configure, _nft_rules, nfnetlink, step
+from dragoman_kit.netlink import Entry, Netlink, _configure, _nft_rules, nfnetlink, step
 from dragoman_kit.netlink._rtnl import Rtnl
 from dragoman_kit.netlink.nftables import BaseChain, Expression, Table
 from dragoman_kit.pod._attached import require_link
 from dragoman_kit.pod._packets import ARP, IPV6
+from dragoman_kit.pod._routing import changes, entries, standby
 
 PROBE_MARK = 0x44524D50
 """The mark of the packets that may leave a muted link. It is removed there, since the node uses marks too."""
 
 _OUTGOING = {"inet": "postrouting", "arp": "output"}
 """The hooks by family. IP comes first, so that a guest's is muted also on a kernel without the family arp."""
-_INCOMING = {"inet": "prerouting", "arp": "input"}
 _PRIORITY = -500
 """Before connection tracking, policies and the source check, which are not to count what a standby drops."""
+_INET_INCOMING = BaseChain(name="incoming", hook="prerouting", priority=_PRIORITY)
+_DISCARD = (_nft_rules.discard(),)
+"""A plain drop of a frame is still the error ENOBUFS for packet sockets, and for those with ``IP_RECVERR``."""
+_LOSSES = ([Expression("drop")], [Expression("fwd")])
+"""The ends of the rules that only lose packets."""
+_NUD_INCOMPLETE = 0x1
 _ARP_SENDER_AT = 14
 _NEXT_HEADER_AT, _ICMPV6 = 6, bytes([58])
 _ICMPV6_TYPE_AT, _SOLICITATION, _ADVERTISEMENT = 40, bytes([135]), bytes([136])
@@ -63,31 +72,68 @@ def set_muted(target: Netns, interface: str, *, muted: bool) -> None:
                 table.replace(BaseChain(name="outgoing", hook=hook), [rule])
 
 
-def mute_link(target: Netns, interface: str, *, addresses: Sequence[str] = ()) -> None:
+def mute_link(target: Netns, interface: str, *, addresses: Sequence[str] = (), stands_by: bool = False) -> None:
     """Drop all frames of a pod's link, both ways, but for those of ``probe_muted``. Raises ``DeviceError``.
 
-    It is one transaction, and may be repeated. ``addresses`` are those that the link is yet to get.
+    It is one transaction, and may be repeated. ``addresses`` are those that the link is yet to get. If the link
+    ``stands_by``, its unicast then uses the pod's other link to that subnet, also one that is attached later.
     """
-    with step(f"mute link {interface}"), _netfilter(target) as netlink:
-        with Netlink() as inside:
-            link = require_link(inside, interface)
-            present = [_configure.own_ip(entry) for entry in inside.addresses(link.index)]
+    with step(f"mute link {interface}"), _netfilter(target) as netlink, Netlink() as inside:
+        link = require_link(inside, interface)
+        present = [_configure.own_ip(entry) for entry in inside.addresses(link.index)]
         ips = {ipaddress.ip_interface(address).ip for address in (*addresses, *present)}
         ipv4 = sorted(ip.packed for ip in ips if ip.version == 4)
-        nfnetlink.commit(netlink, *_muting_requests(netlink, interface, ipv4))
+        try:
+            nfnetlink.commit(netlink, *_muting_requests(netlink, interface, ipv4, _DISCARD))
+        except OSError as error:
+            if error.errno not in (*nfnetlink.UNSUPPORTED, errno.ENOENT):  # The kernel lacks CONFIG_NFT_FWD_NETDEV.
+                raise
+            nfnetlink.commit(netlink, *_muting_requests(netlink, interface, ipv4))
+
+        with entries.LOCK:
+            if stands_by:
+                standby.mark(inside, link)
+                changes.refresh(inside)
+            else:
+                standby.remove(inside, link.index)
+
+
+def drop_arriving(target: Netns, interface: str) -> None:
+    """Begin to mute a link: drop the IP packets that arrive, but for neighbour discovery. Raises ``OSError``."""
+    enters = _nft_rules.enters_by(interface)
+    rules = [*(enters + match + _nft_rules.accept() for match in _neighbour_discovery()), enters + _nft_rules.drop()]
+    with _netfilter(target) as netlink:
+        _table(netlink, "inet", interface).replace(_INET_INCOMING, rules)
+
+
+def unresolved_neighbours(inside: Netlink, index: int) -> list[Entry]:
+    """List the neighbours of a link for whose MAC packets are waiting. Raises ``OSError``."""
+    return [entry for entry in inside.neighbours(index) if entry["state"] == _NUD_INCOMPLETE]
 
 
 def unmute_link(target: Netns, interface: str) -> None:
     """Undo ``mute_link``, without announcing anything. The link need not exist or be muted. Raises ``DeviceError``."""
     with step(f"unmute link {interface}"):
         try:
-            with _netfilter(target) as netlink:
+            with _netfilter(target) as netlink, Netlink() as inside:
+                # First the routing, since after a crash only the tables show that the link is still to be unmuted.
+                if link := inside.link(interface):
+                    standby.remove(inside, link.index)
                 tables = (_table(netlink, family, interface) for family in ("netdev", *_OUTGOING))
                 if removals := [request for table in tables if table.is_active() for request in table.removal()]:
                     nfnetlink.commit(netlink, *removals)
+                    if link:
+                        _forget_unresolved(inside, link.index)
         except OSError as error:
             if error.errno not in nfnetlink.UNSUPPORTED:
                 raise
+
+
+def _forget_unresolved(inside: Netlink, index: int) -> None:
+    """Delete the neighbours that the muted link could not resolve. The kernel would ask again only a second later."""
+    for entry in unresolved_neighbours(inside, index):
+        with contextlib.suppress(FileNotFoundError):
+            inside.delete_neighbour({key: entry[key] for key in ("family", "ifindex", "dst")})
 
 
 class MutingCheck:
@@ -149,25 +195,30 @@ def _try_muting() -> None:
         nfnetlink.commit(netlink, *_muting_requests(netlink, "lo", ipv4=()), *removals)
 
 
-def _muting_requests(netlink: Rtnl, interface: str, ipv4: Sequence[bytes]) -> Iterator[tuple[int, int, bytes]]:
-    for family, chains in _muting_tables(interface, ipv4):
+def _muting_requests(
+    netlink: Rtnl, interface: str, ipv4: Sequence[bytes], before_drop: Sequence[bytes] = ()
+) -> Iterator[tuple[int, int, bytes]]:
+    for family, chains in _muting_tables(interface, ipv4, before_drop):
         yield from _table(netlink, family, interface).replacement(*chains)
 
 
-def _muting_tables(interface: str, ipv4: Sequence[bytes]) -> Iterator[tuple[str, list[_Chain]]]:
-    """Yield the family and the chains of each table of a standby."""
+def _muting_tables(
+    interface: str, ipv4: Sequence[bytes], before_drop: Sequence[bytes] = ()
+) -> Iterator[tuple[str, list[_Chain]]]:
+    """Yield the family and the chains of each table of a standby. ``before_drop`` are rules for outgoing frames."""
     drop = _nft_rules.drop()
-    for family, hook in _OUTGOING.items():
-        outgoing = [_nft_rules.leaves_by(interface) + drop]
-        if family == "arp":  # By default, each link of a pod answers for the addresses of all.
-            outgoing += [_nft_rules.packet_has(_ARP_SENDER_AT, ip) + drop for ip in ipv4]
-        incoming = [_nft_rules.enters_by(interface) + drop]
-        chains = [
-            (BaseChain(name="outgoing", hook=hook, priority=_PRIORITY), outgoing),
-            (BaseChain(name="incoming", hook=_INCOMING[family], priority=_PRIORITY), incoming),
-        ]
-        yield family, chains
-    yield "netdev", list(_frame_chains(interface))
+    incoming = [_nft_rules.enters_by(interface) + drop]
+    yield "inet", [(_INET_INCOMING, incoming)]
+
+    # By default, each link of a pod answers for the addresses of all.
+    outgoing = [_nft_rules.leaves_by(interface) + drop]
+    outgoing += [_nft_rules.packet_has(_ARP_SENDER_AT, ip) + drop for ip in ipv4]
+    arp_chains = [
+        (BaseChain(name="outgoing", hook="output", priority=_PRIORITY), outgoing),
+        (BaseChain(name="incoming", hook="input", priority=_PRIORITY), incoming),
+    ]
+    yield "arp", arp_chains
+    yield "netdev", list(_frame_chains(interface, before_drop))
 
 
 def _has_muting_rules(netlink: Rtnl, interface: str) -> bool:
@@ -183,27 +234,26 @@ def _has_chains(table: Table, chains: Sequence[_Chain]) -> bool:
     for chain, rules in chains:
         wanted = [_nft_rules.decode(rule) for rule in rules]
         found = [rule.expressions() for rule in listed if rule.chain == chain.name]
-        relevant = [rule for rule in found if rule in wanted or rule[-1:] != [Expression("drop")]]
+        relevant = [rule for rule in found if rule in wanted or rule[-1:] not in _LOSSES]
         if relevant != wanted or table.base_chain(chain.name) != chain:
             return False
     return True
 
 
-def _frame_chains(interface: str) -> Iterator[_Chain]:
+def _frame_chains(interface: str, before_drop: Sequence[bytes]) -> Iterator[_Chain]:
     """Yield the chains of the table ``netdev``."""
     accept, drop = _nft_rules.accept(), _nft_rules.drop()
-    is_icmpv6 = _nft_rules.has_protocol(IPV6) + _nft_rules.packet_has(_NEXT_HEADER_AT, _ICMPV6)
-    resolution = [
-        _nft_rules.has_protocol(ARP),
-        is_icmpv6 + _nft_rules.packet_has(_ICMPV6_TYPE_AT, _SOLICITATION),
-        is_icmpv6 + _nft_rules.packet_has(_ICMPV6_TYPE_AT, _ADVERTISEMENT),
-    ]
-
+    resolution = [_nft_rules.has_protocol(ARP), *_neighbour_discovery()]
     incoming = [*(match + accept for match in resolution), drop]
     yield BaseChain(name="incoming", hook="ingress", device=interface, priority=_PRIORITY), incoming
 
-    outgoing = [_nft_rules.has_mark(PROBE_MARK) + _nft_rules.clear_mark() + accept, drop]
+    outgoing = [_nft_rules.has_mark(PROBE_MARK) + _nft_rules.clear_mark() + accept, *before_drop, drop]
     yield BaseChain(name="outgoing", hook="egress", device=interface, priority=_PRIORITY), outgoing
+
+
+def _neighbour_discovery() -> list[bytes]:
+    is_icmpv6 = _nft_rules.has_protocol(IPV6) + _nft_rules.packet_has(_NEXT_HEADER_AT, _ICMPV6)
+    return [is_icmpv6 + _nft_rules.packet_has(_ICMPV6_TYPE_AT, kind) for kind in (_SOLICITATION, _ADVERTISEMENT)]
 
 
 def _table(netlink: Rtnl, family: str, interface: str) -> Table:

@@ -20,18 +20,22 @@ Tables::
     2,000,000 + N  the link's routes that are not in the main table, and         ``link_tables``
                    copies (protocol 218) of its given routes that are
     3,000,000 + N  nothing; a rule to it marks a confined link                   ``confinement``
+    4,000,000 + N  for a standby: its peer's routes and its own, over the link   ``standby``
+    5,000,000 + N  for a standby: the link's routes, over its peer               ``standby``
 
 Rules, in the order in which one packet meets them::
 
     priority    protocol  rule                                                   owner
     lower       any       those added without a priority, such as wg-quick's     the workload
     32764       223       a router forwards nothing over eth0 into the cluster   ``forwarded``
+    32764       224       from a standby's address, stay on its muted link       ``standby``
     as written  none      ``rules``, by default at 32765                         ``written``
     32765       218       ``sourceRouting``: from the link's address, or bound   ``link_tables``
                           to the link, use its table
     32765       219       the mark of a confined link                            ``confinement``
     32765       221       from a pinned link's address, take detours round the   ``pins``
                           given routes of other links
+    32765       224       other unicast takes detours round a standby's link     ``standby``
     32765       222       replies and the cluster's traffic use the main table;  ``confinement``
                           other packets take detours to confined routes
     32766       kernel    the main table

@@ -16,9 +16,19 @@ from collections.abc import Collection, Iterable, Sequence
 
 from dragoman_hookspecs import Parameters
 from dragoman_kit.netlink import Entry, Netlink, _prefilters
-from dragoman_kit.pod._routing import cluster, confinement, entries, link_tables, numbers, pins, subnets, written
+from dragoman_kit.pod._routing import (
+    cluster,
+    confinement,
+    entries,
+    link_tables,
+    numbers,
+    pins,
+    standby,
+    subnets,
+    written,
+)
 
-_RULE_PROTOCOLS = (numbers.DERIVED, numbers.CONFINED_MARK, numbers.PIN, numbers.CONFINEMENT)
+_RULE_PROTOCOLS = (numbers.DERIVED, numbers.CONFINED_MARK, numbers.PIN, numbers.CONFINEMENT, numbers.STANDBY)
 _MAY_BE_DERIVED = _prefilters.is_rule_of(*_RULE_PROTOCOLS)
 
 
@@ -61,6 +71,7 @@ def refresh(inside: Netlink) -> None:
     """Rebuild the detours, which depend on the routes of all links. Raises ``OSError``."""
     with entries.LOCK:
         pins.update(inside)
+        standby.update(inside)
         confinement.update(inside)
 
 

@@ -18,6 +18,10 @@ FIRST_LINK_TABLE = 2_000_000
 """Plus a link's index: the table with that link's own routes."""
 FIRST_MARK_TABLE = 3_000_000
 """Plus a link's index: an empty table. A rule that leads there records that the link has ``confineRoutes``."""
+FIRST_MUTED_TABLE = 4_000_000
+"""Plus the index of a standby's link: the routes that keep packets from its addresses on that link."""
+FIRST_PEER_TABLE = 5_000_000
+"""Plus the index of a standby's link: its routes over the pod's other link to that subnet."""
 
 # Protocols, which name the origin of a route or rule. Those from 218 on are Dragoman's; no routing daemon uses them.
 KERNEL = 2
@@ -31,6 +35,7 @@ LEASED_DEFAULT = 220  # the route of ``dhcpDefaultRoute``
 PIN = 221  # rules that keep replies on the link that has their source address
 CONFINEMENT = 222  # the other rules of ``confineRoutes``
 FORWARDED = 223  # rules that keep a router's forwarded packets out of the cluster
+STANDBY = 224  # the rules and routes that lead round a standby's muted link
 
 # Rule priorities around 32766, which is that of the kernel's rule for the main table.
 BEFORE_WRITTEN = 32764
