@@ -65,7 +65,7 @@ async def test_the_address_leaves_an_unready_pod_and_returns_only_when_the_other
 
         lan.set_ready("two", ready=False)
         await lan.is_served_by("one")
-    assert "moves to pod two" in lan.harness.events("one", "AddressFailover")[0]
+    assert "is to move to pod two" in lan.harness.events("one", "AddressFailover")[0]
 
 
 @pytest.mark.extended

@@ -83,7 +83,7 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list]
-  # Follow the readiness of a pod that has a fixed address and a standby.
+  # Follow the pods of a namespace in which a fixed address has a standby, or is free.
   - apiGroups: [""]
     resources: [pods]
     verbs: [watch]

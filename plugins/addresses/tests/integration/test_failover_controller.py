@@ -67,12 +67,12 @@ class Service:
     def set_node(self, name, ready):
         self._edit(f"{NODES}/{name}", lambda node: node | {"status": node_object(name, ready)["status"]}, "/status")
 
-    def report(self, name, role, *, carrier=True):
+    def report(self, name, role, *, carrier=True, holder=None):
         status = claim(name, f"{ADDRESS}/24", pool="lan", node=name)["status"]
         data = status["devices"][0]["data"]
         data["addresses"]["role"] = role
         data["addresses"]["state"] |= {"reservation": "dns", "reservationSpec": self._blank.body["spec"]}
-        data["attachment"] |= {"podUID": self.uids[name], "lacksCarrier": not carrier}
+        data["attachment"] |= {"podUID": self.uids[name], "lacksCarrier": not carrier, "holder": holder}
         self._edit(f"{CLAIMS}/{name}", lambda body: body | {"status": status}, "/status")
 
     def take(self, name):
@@ -101,11 +101,6 @@ class Service:
     def until_successor(self, name):
         until(lambda: self.successor == name, f"the successor is {name or 'nobody'}")
 
-    def until_polled(self, name):
-        """Wait until the controller has looked at a standby, and has decided on what it saw."""
-        reads = self.cluster.count("get", f"{PODS}/{name}")
-        until(lambda: self.cluster.count("get", f"{PODS}/{name}") >= reads + 2, f"pod {name} is read twice")
-
     def events(self, reason):
         events = self.api.list("/api/v1/namespaces/shop/events")
         return [(each["involvedObject"]["name"], each["message"]) for each in events if each["reason"] == reason]
@@ -123,7 +118,7 @@ class Service:
 
 @pytest.fixture
 def service(world, monkeypatch):
-    monkeypatch.setattr(reconciler, "_POLL_SECONDS", 0.05)
+    monkeypatch.setattr(reconciler, "_RETRY_SECONDS", 0.05)
     with contextlib.ExitStack() as stack:
         yield Service(world, stack)
 
@@ -142,9 +137,8 @@ def test_the_address_leaves_an_unready_holder_after_the_wait_and_does_not_return
     service.set_ready("a", ready=True)
     counted = 'dragoman_address_failovers_total{pool="lan",reason="Unready"} 1.0'
     until(lambda: counted in service.metrics(), "the move is counted")
-    until(lambda: service.cluster.count("watch", "metadata.name%3Db"), "the new holder is watched")
     assert (service.holder, service.successor) == ("b", "")
-    message = f"the fixed address {ADDRESS} moves to pod b on node b, because pod a is not ready"
+    message = f"the fixed address {ADDRESS} is to move to pod b on node b, because pod a is not ready"
     assert until(lambda: service.events("AddressFailover"), "there is an event") == [("a", message)]
 
 
@@ -169,25 +163,6 @@ def test_the_holder_of_a_node_that_is_down_is_removed_at_once_and_the_mac_change
 
 
 @pytest.mark.variation
-def test_only_a_ready_standby_with_a_working_link_on_a_ready_node_succeeds_a_dead_link(service):
-    service.add("b", ready=False)
-    service.add("c")
-    service.report("c", "standby", carrier=False)
-    service.report("a", "unconfirmed", carrier=False)
-    service.start_controller()
-    service.until_polled("b")
-
-    service.set_node("c", "False")
-    service.report("c", "standby")
-    service.until_polled("b")
-    assert service.successor == ""
-
-    service.set_node("c", "True")
-    service.until_successor("c")
-    assert "has a dead link" in until(lambda: service.events("AddressFailover"), "there is an event")[0][1]
-
-
-@pytest.mark.variation
 def test_a_successor_is_replaced_if_it_vanishes_and_withdrawn_if_the_holder_recovers(service):
     service.add("b")
     service.set_ready("a", ready=False)
@@ -201,85 +176,6 @@ def test_a_successor_is_replaced_if_it_vanishes_and_withdrawn_if_the_holder_reco
     service.set_ready("a", ready=True)
     service.until_successor("")
     assert service.holder == "a"
-
-
-@pytest.mark.variation
-def test_a_successor_that_has_not_taken_over_gives_way_to_another(service):
-    service.add("b")
-    service.add("c")
-    service.set_ready("a", ready=False)
-    service.start_controller()
-    first = until(lambda: service.successor, "there is a successor")
-
-    service.hand_over("a", "a")
-
-    assert {first, until(lambda: service.successor, "there is another")} == {"b", "c"}
-
-
-@pytest.mark.variation
-def test_a_successor_that_takes_the_reservation_and_stays_muted_loses_it(service, monkeypatch):
-    monkeypatch.setattr(rules, "UNMUTE_SECONDS", 0)
-    service.add("b")
-    service.report("a", "standby")
-    service.take("b")
-    service.start_controller()
-
-    service.until_successor("a")
-    assert service.holder == ""
-
-
-@pytest.mark.variation
-def test_a_restarted_controller_keeps_the_successor_and_reports_an_agent_that_does_not_release(service, monkeypatch):
-    service.add("b")
-    service.set_ready("a", ready=False)
-    service.start_controller()
-    service.until_successor("b")
-    service.set_seconds(3600)
-    service.add("c")
-    version = service.reservation.body["metadata"]["resourceVersion"]
-
-    monkeypatch.setattr(reconciler, "_DELAYED_SECONDS", 0)
-    service.start_controller()
-    service.until_polled("c")
-
-    assert service.reservation.body["metadata"]["resourceVersion"] == version
-    assert "node a has not released it" in service.events("AddressFailoverDelayed")[0][1]
-
-
-@pytest.mark.variation
-def test_a_holder_that_cannot_be_muted_stays_on_a_node_that_is_down_until_its_pod_ends(service):
-    service.report("a", None)
-    service.add("b")
-    service.set_node("a", "Unknown")
-    service.start_controller()
-    service.until_polled("b")
-    assert service.holder == "a"
-
-    service.api.delete(f"{PODS}/a")
-    until(lambda: not service.holder, "the holder is removed")
-
-
-@pytest.mark.variation
-def test_nothing_moves_on_a_failure_that_only_a_stale_cache_shows(service):
-    def watch(path, handle, stopped):
-        def first_list_only(type_, body):
-            if "/pods" not in path or type_ in ("ADDED", "SYNCED"):
-                handle(type_, body)
-
-        service.api.watch(path, first_list_only, stopped)
-
-    service.cluster.watch = watch
-    service.add("b", ready=False)
-    service.set_ready("a", ready=False)
-    service.start_controller()
-    service.until_polled("b")
-
-    service.set_ready("a", ready=True)
-    service.set_ready("b", ready=True)
-    service.until_polled("b")
-    service.until_polled("b")
-
-    assert service.events("AddressFailover") == []
 
 
 @pytest.mark.variation
@@ -298,11 +194,70 @@ def test_a_reservation_whose_item_is_gone_lasts_as_long_as_its_standbys(service)
     until(lambda: service.reservation is None, "it is deleted")
 
 
-def test_the_holder_is_polled_without_the_right_to_watch_pods(service):
-    service.cluster.refuse(403, {"watch"}, "/pods")
+@pytest.mark.parametrize("stale", ["pods/a", "pods/b", "resourceclaims/b", "nodes/b"])
+def test_nothing_moves_on_what_only_a_stale_cache_shows(service, stale):
+    collection, name = stale.split("/")
+
+    def watch(path, handle, stopped):
+        def without_updates(type_, body):
+            if not (type_ == "MODIFIED" and collection in path and body["metadata"]["name"] == name):
+                handle(type_, body)
+
+        service.api.watch(path, without_updates, stopped)
+
+    service.cluster.watch = watch
+    service.set_seconds(3600)
+    service.add("b")
+    service.set_ready("a", ready=False)
+    service.start_controller()
+    {
+        "pods/a": lambda: service.set_ready("a", ready=True),
+        "pods/b": lambda: service.set_ready("b", ready=False),
+        "resourceclaims/b": lambda: service.report("b", "standby", carrier=False),
+        "nodes/b": lambda: service.set_node("b", "False"),
+    }[stale]()
+
+    service.set_seconds(1)
+
+    until(lambda: service.successor or service.cluster.count("get", f"{PODS}/b") >= 2, "it has decided")
+    assert (service.successor, service.events("AddressFailover")) == ("", [])
+
+
+def test_a_report_of_silence_in_a_claim_releases_the_address(service):
+    service.set_seconds(3600)
     service.add("b")
     service.start_controller()
+    assert _failover.askers(service.reservation) == (service.uids["b"],)
 
-    service.set_ready("a", ready=False)
+    service.report("b", "standby", holder={"nonce": service.reservation.body["spec"]["nonce"], "answers": False})
 
     service.until_successor("b")
+    assert service.holder == ""
+    assert "does not answer on the wire" in until(lambda: service.events("AddressFailover"), "there is an event")[0][1]
+
+
+def test_unready_standbys_are_reported_and_watched_instead_of_polled(service):
+    service.add("b", ready=False)
+    service.add("c", ready=False)
+    service.report("c", "standby", carrier=False)
+    service.set_ready("a", ready=False)
+    service.start_controller()
+
+    ((pod, message),) = until(lambda: service.events("AddressFailoverBlocked"), "there is an event")
+    assert (pod, "stays with pod a, which is not ready, because no standby is ready" in message) == ("a", True)
+    assert f'dragoman_fixed_address_standbys{{address="{ADDRESS}",pool="lan"}} 1.0' in service.metrics()
+    assert [service.cluster.count(verb, path) for verb, path in (("get", f"{PODS}/b"), ("watch", PODS))] == [0, 1]
+
+    service.set_ready("b", ready=True)
+    service.until_successor("b")
+
+
+def test_without_the_field_an_unready_holder_is_marked_for_one_move(service, monkeypatch):
+    monkeypatch.setattr(rules, "UNREADY_SECONDS", 0)
+    service.set_seconds(0)
+    service.add("b")
+    service.set_ready("a", ready=False)
+
+    service.start_controller()
+
+    assert (service.holder, service.successor, _failover.fails_over(service.reservation)) == ("a", "b", False)

@@ -103,9 +103,10 @@ def test_the_address_is_kept_until_the_workload_has_no_matching_pod(world, is_re
         world.controller()
     else:
         world.controller(retention_seconds=0)
-        until(lambda: world.api.count("list", PODS) >= 2, "the controller has looked twice")
+        until(lambda: world.api.count("watch", PODS), "the controller follows the pods")
         assert has_record(world)
         world.api.delete(f"{PODS}/hub-a")
 
     until(lambda: not has_record(world), "the record is removed")
+    assert [world.api.count(verb, PODS) for verb in ("list", "watch")] == [0, 1]
     assert host(start(world, agent, "backup-a", "a", owner=JOB)) == 50

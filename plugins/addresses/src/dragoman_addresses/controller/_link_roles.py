@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from dragoman_addresses import claims
 from dragoman_addresses.pool._reservations import FIXED, SPEC_KEY, STATE_KEY, Holder
 from dragoman_hookspecs import JsonObject
-from dragoman_kit.claims import StatusData
+from dragoman_kit.claims import HolderReport, StatusData
 from dragoman_kit.json_access import objects_at, text_at
 
 
@@ -20,11 +20,12 @@ class FixedLink:
     pod: str
     pod_uid: str
     has_role: bool
-    """Whether its agent mutes it when it loses the address. An agent of 0.1.9 does not."""
+    """Whether its agent mutes it when it loses the address."""
     is_standby: bool
     is_muted: bool
     works: bool
     """Whether it is in its pod, and has carrier."""
+    holder_report: HolderReport | None = None
 
 
 def fixed_links(claim: JsonObject) -> tuple[FixedLink, ...]:
@@ -47,6 +48,7 @@ def fixed_links(claim: JsonObject) -> tuple[FixedLink, ...]:
             is_standby=data.is_standby,
             is_muted=data.is_muted,
             works=data.attachment is not None and not data.lacks_carrier,
+            holder_report=data.holder_report,
         )
         links.append(link)
     return tuple(links)

@@ -15,7 +15,7 @@ import msgspec
 
 from dragoman_addresses import claims
 from dragoman_addresses.controller._link_roles import FixedLink, fixed_links
-from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
+from dragoman_addresses.pool._reservations import FIXED, RESERVATIONS, Reservation
 from dragoman_addresses.pool.blocks import network_of
 from dragoman_addresses.spec import BLOCKS, POOLS, Pool, StoredPool
 from dragoman_hookspecs import Cluster, JsonObject, values
@@ -140,6 +140,12 @@ class Watches:
         """Subscribe to several informers at once."""
         for informer in informers:
             self.subscribe(informer, lambda *_: changed())
+
+    def concerned_by_items(self, pool: str, old: PoolRecord | None, new: PoolRecord | None) -> list[str]:
+        """Return the names of the reservations of a pool's fixed addresses, if its items have changed."""
+        old_items, new_items = (each.fixed if each else () for each in map(pool_of, (old, new)))
+        reservations = self.reservations.snapshot().values() if old_items != new_items else ()
+        return [each.name for each in reservations if each.pool == pool and each.owner.kind == FIXED]
 
     def claim_record(self, body: JsonObject) -> ClaimRecord | None:
         """Read a ResourceClaim. Returns None for a claim that has neither reported nor unreported addresses."""

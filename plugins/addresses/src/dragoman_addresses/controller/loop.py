@@ -21,6 +21,7 @@ lazy from dragoman_addresses.controller._fixed_uses import FixedUses
 lazy from dragoman_addresses.controller._ipam_claims import IpamClaims
 lazy from dragoman_addresses.controller._last_uses import LastUses
 lazy from dragoman_addresses.controller._missed_events import MissedEvents
+lazy from dragoman_addresses.controller._namespace_pods import NamespacePods
 lazy from dragoman_addresses.controller._outside_pool import OutsidePool
 lazy from dragoman_addresses.controller._restored import RestoredObjects
 lazy from dragoman_addresses.controller._role_counts import RoleCounts
@@ -47,27 +48,28 @@ class AddressController:
         cluster = request.cluster
         watches = Watches(cluster, self._context.logger)
         segments = Segments(watches)
+        pods = NamespacePods(cluster, self._context.logger)
 
         accounting = Accounting(cluster, self._context_of(Accounting), watches, segments)
         duplicates = Duplicates(cluster, self._context_of(Duplicates), watches, segments)
         reservations = Reservations(cluster, self._context_of(Reservations), watches, self._settings)
         restored = RestoredObjects(cluster, self._context, watches)
         last_uses = LastUses(cluster, self._context, watches)
-        fixed_uses = FixedUses(cluster, self._context, watches, self._settings.retention_seconds)
+        fixed_uses = FixedUses(cluster, self._context, watches, pods, self._settings.retention_seconds)
         missed_events = MissedEvents(cluster, self._context, watches)
         stalled_events = StalledEvents(cluster, self._context, watches)
         outside_pool = OutsidePool(cluster, self._context, watches, self._settings.retention_seconds)
         dead_nodes = DeadNodes(cluster, self._context, watches, self._settings.grace_seconds)
         ipam_claims = IpamClaims(controllers.RepairLimiter(cluster), self._context, watches)
         entries = KeptEntries(cluster, self._context_of(KeptEntries), watches)
-        failovers = Failovers(cluster, self._context, watches)
+        failovers = Failovers(cluster, self._context, watches, pods)
 
         collectors = (accounting, duplicates, failovers, RoleCounts(watches))
         request.metrics(lambda: "".join(generate_latest(part).decode() for part in collectors))
         queues: list[controllers.WorkQueue[Any]] = [*accounting.queues, *duplicates.queues, *restored.queues]
         queues += (*reservations.queues, *dead_nodes.queues, *ipam_claims.queues, *entries.queues, stalled_events.queue)
         queues += (last_uses.queue, fixed_uses.queue, outside_pool.queue, failovers.queue, *missed_events.queues)
-        with closing(accounting), closing(ipam_claims), closing(entries), closing(failovers):
+        with closing(accounting), closing(ipam_claims), closing(entries), closing(pods):
             controllers.run(request.stopped, watches.informers, queues)
 
     def _context_of(self, part: object) -> Context:

@@ -21,6 +21,8 @@ class Failover(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
 
     seconds: int | None = None
     """The item's ``failoverSeconds``, or 0 in a mark for one move. It is missing if 0.1.10 wrote the mark."""
+    askers: tuple[str, ...] = ()
+    """The UIDs of the standbys' pods that ask the holder on the wire."""
     successor: str = ""
     """The UID of a pod."""
     predecessor: str = ""
@@ -42,6 +44,12 @@ def seconds(reservation: Reservation) -> int:
     """Return the ``failoverSeconds`` in its mark, or 0."""
     record = read(reservation)
     return (record and record.seconds) or 0
+
+
+def askers(reservation: Reservation) -> tuple[str, ...]:
+    """Return the UIDs of the pods that ask the holder on the wire."""
+    record = read(reservation)
+    return record.askers if record else ()
 
 
 def recorded(reservation: Reservation, record: Failover | None) -> Reservation:
@@ -68,7 +76,7 @@ def without_successor(reservation: Reservation) -> Reservation:
     """Return a copy that names no successor. A mark for one move is removed."""
     if (record := read(reservation)) is None:
         return reservation
-    return recorded(reservation, None if record.seconds == 0 else Failover(seconds=record.seconds))
+    return recorded(reservation, None if record.seconds == 0 else copy.replace(record, successor="", predecessor=""))
 
 
 def released(reservation: Reservation, pod_uid: str) -> Reservation:
