@@ -9,9 +9,10 @@ V0_1_6 = "53786968d1c3b0bbeff6e58c1b2c3a332be6db37"
 V0_1_7 = "50aeabf22b6acca33b9cee37d7715b6b14db2ecc"
 V0_1_8 = "f3837b56e910f14d3e3ca4f0d239e9e5ba794e7e"
 V0_1_9 = "1614702f1dcac28616727cdc76e749b4de75de3c"
-LAST = V0_1_9
+V0_1_10 = "390dc1641c8d5bc3d29055dfcab6870873e39c20"
+LAST = V0_1_10
 """The previous release: the only one that runs beside today's, and to which a rollback leads."""
-ALL = (FIRST, SECOND, V0_1_1, V0_1_2, V0_1_3, V0_1_4, V0_1_5, V0_1_6, V0_1_7, V0_1_8, V0_1_9)
+ALL = (FIRST, SECOND, V0_1_1, V0_1_2, V0_1_3, V0_1_4, V0_1_5, V0_1_6, V0_1_7, V0_1_8, V0_1_9, V0_1_10)
 
 
 def since(first: str) -> tuple[str, ...]:

@@ -1,4 +1,4 @@
-"""Runs today's controller on the Networks of a recording."""
+"""Runs the controller of today or of a release beside a sandbox node."""
 
 import sys
 from contextlib import asynccontextmanager
@@ -8,19 +8,25 @@ from tests.support import forks
 
 
 @asynccontextmanager
-async def running_controller(harness, stored):
-    """Enter once the controller has handled each Network. They are restored without their status, which shows that."""
-    networks = [{key: value for key, value in body.items() if key != "status"} for body in stored.all("Network")]
-    restore(harness.api, *networks)
+async def controller(harness, python=sys.executable):
+    """Enter once the controller has handled each Network, which its ``observedGeneration`` shows."""
+    for body in harness.api.list("networks"):
+        if body.get("status", {}).pop("observedGeneration", None):
+            harness.api.update_status(body)
 
     settings, log = harness.node.settings_file, harness.node.folder / "controller.log"
-    controller = await forks.spawn_daemon(sys.executable, settings, ["controller", "--listen=off"], log, {})
+    process = await forks.spawn_daemon(python, settings, ["controller", "--listen=off"], log, {})
     try:
         await harness.until(
-            lambda: all(body.get("status", {}).get("conditions") for body in harness.api.list("networks")),
+            lambda: all(body.get("status", {}).get("observedGeneration") for body in harness.api.list("networks")),
             "each Network has a status",
         )
         yield
     finally:
-        controller.kill()
-        await controller.wait()
+        process.terminate()  # It releases its Lease, so the next one leads at once.
+        await process.wait()
+
+
+def restore_networks(api, stored):
+    """Create the Networks of a recording, without their status."""
+    restore(api, *({key: value for key, value in body.items() if key != "status"} for body in stored.all("Network")))

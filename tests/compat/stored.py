@@ -66,10 +66,11 @@ RELEASES = (
     Release("50aeabf2", devices=11, links=10),
     Release("f3837b56", devices=11, links=10),
     Release("1614702f", devices=11, links=10),
+    Release("390dc164", devices=11, links=10),
 )
 SINCE_0_1_1, SINCE_0_1_2, SINCE_0_1_3 = RELEASES[1:], RELEASES[2:], RELEASES[3:]
 SINCE_0_1_4, SINCE_0_1_5, SINCE_0_1_7 = RELEASES[4:], RELEASES[5:], RELEASES[7:]
-SINCE_0_1_8, SINCE_0_1_9 = RELEASES[8:], RELEASES[9:]
+SINCE_0_1_8, SINCE_0_1_9, SINCE_0_1_10 = RELEASES[8:], RELEASES[9:], RELEASES[10:]
 POLICIES = tuple(Release(f"{release}/policy", devices=7, links=7) for release in SINCE_0_1_2)
 """The nodes of ``recorders/policy.py``."""
 WITH_OPTIONS = tuple(Release(f"{release}/options", devices=2, links=2) for release in SINCE_0_1_3)
@@ -83,14 +84,26 @@ NETWORK_OBJECTS = tuple(Release(f"{release}/network-objects", devices=5, links=5
 """The nodes of ``recorders/network_objects.py``."""
 NETWORK_RECIPES = tuple(Release(f"{release}/network-recipes", devices=7, links=7) for release in SINCE_0_1_9)
 """The nodes of ``recorders/network_recipes.py``."""
-NODES_WITH_OBJECTS = RELEASES + POLICIES + NETWORKS + GUESTS + NETWORK_OBJECTS + NETWORK_RECIPES
+NETWORK_ROLES = tuple(Release(f"{release}/network-roles", devices=10, links=8) for release in SINCE_0_1_10)
+"""The nodes of ``recorders/network_roles.py``."""
+NODES_WITH_OBJECTS = RELEASES + POLICIES + NETWORKS + GUESTS + NETWORK_OBJECTS + NETWORK_RECIPES + NETWORK_ROLES
 
 
 def oldest_and_last(recordings):
     """Parametrize a slow test by ``stored``. Plain tox runs the last recording, and CI also the oldest."""
+    return pytest.mark.parametrize("stored", _cases(recordings), ids=str)
+
+
+def with_either_agent(recordings):
+    """Like ``oldest_and_last``, and by ``agent``. The last recording also runs with the agent that has written it."""
+    cases = [*_cases(recordings, "today"), (recordings[-1], "released")]
+    return pytest.mark.parametrize(("stored", "agent"), cases, ids=str)
+
+
+def _cases(recordings, *arguments):
     marks = dict.fromkeys(recordings, (pytest.mark.variation, pytest.mark.extended))
     marks |= {recordings[0]: pytest.mark.variation, recordings[-1]: ()}
-    return pytest.mark.parametrize("stored", [pytest.param(each, marks=marks[each]) for each in recordings], ids=str)
+    return [pytest.param(each, *arguments, marks=marks[each]) for each in recordings]
 
 
 def with_uid_of(body):

@@ -1,4 +1,4 @@
-"""Pods beside a closed VLAN, and a named claim, through the upgrade from 0.1.9 and the rollback to it."""
+"""Pods beside a closed VLAN, and a named claim, through the upgrade from the last release and the rollback to it."""
 
 import asyncio
 import uuid
@@ -6,13 +6,12 @@ import uuid
 import pytest
 
 from dragoman_testkit import objects
-from dragoman_testkit.waiting import eventually
-from tests.compat.commits import V0_1_9
+from tests.compat.commits import LAST
 from tests.compat.releases import each_release
 from tests.e2e.harness import UPLINK
 from tests.e2e.workplace import workplace
 from tests.policy import vlan_tags
-from tests.policy.vlan_tags import ALL, PASSING
+from tests.policy.vlan_tags import PASSING
 
 pytestmark = [pytest.mark.kernel, pytest.mark.variation, pytest.mark.asyncio(loop_scope="session")]
 
@@ -30,11 +29,8 @@ async def hand_over(harness, name, python=None):
     assert await old.terminate() == 0
 
 
-@each_release(V0_1_9)
-async def test_a_running_pod_gets_the_rule_and_0_1_9_takes_over_and_frees_it(released_python, release):
-    async def is_filtered():
-        return await arrivals(harness, "first") == PASSING
-
+@each_release(LAST)
+async def test_pods_keep_the_rule_and_the_last_release_takes_over_and_frees_it(released_python, release):
     async with workplace() as make:
         harness = await make(podUid=str(uuid.uuid4()))
         harness.agent.python = released_python
@@ -44,10 +40,10 @@ async def test_a_running_pod_gets_the_rule_and_0_1_9_takes_over_and_frees_it(rel
         await harness.start()
         harness.apply(objects.pod("first", claims={"nic": "nic"}))
         await harness.running("first")
-        assert await arrivals(harness, "first") == ALL
+        assert await arrivals(harness, "first") == PASSING
 
         await hand_over(harness, "new")
-        await eventually(is_filtered, "the running pod has the rule", pause=0.5)
+        assert await arrivals(harness, "first") == PASSING
         harness.apply(objects.pod("second", claims={"nic": "nic"}))
         await harness.until(lambda: harness.events("second", "DeviceNotAttached"), "the second pod waits")
         harness.delete_pod("first")

@@ -7,10 +7,10 @@ from dragoman_kit.generated import PRECEDENCE_ANNOTATION, annotation
 from dragoman_network.translate import DRIVER_LABEL
 from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.sandbox.apiserver import ApiServer
-from tests.compat.controller import running_controller
+from tests.compat.controller import controller, restore_networks
 from tests.compat.recorders import KINDS
 from tests.compat.releases import create_environment
-from tests.compat.stored import NETWORK_OBJECTS, oldest_and_last, restore
+from tests.compat.stored import NETWORK_OBJECTS, restore, with_either_agent
 from tests.e2e.workplace import workplace
 
 pytestmark = [pytest.mark.kernel, pytest.mark.variation, pytest.mark.asyncio(loop_scope="session")]
@@ -52,8 +52,7 @@ def pod(name, network):
     return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": {"containers": [container]}}
 
 
-@oldest_and_last(NETWORK_OBJECTS)
-@pytest.mark.parametrize("agent", ["today", "released"])
+@with_either_agent(NETWORK_OBJECTS)
 async def test_no_spec_rank_or_device_changes_and_new_pods_start(stored, agent, tmp_path):
     recorded = generated(body for kind in GENERATED for body in stored.all(kind))
     devices = {device["name"] for part in stored.all("ResourceSlice") for device in part["spec"]["devices"]}
@@ -68,7 +67,8 @@ async def test_no_spec_rank_or_device_changes_and_new_pods_start(stored, agent, 
         restore(harness.api, *recorded, *map(without_owner, stored.all("ResourceClaim")))
         await harness.start()
 
-        async with running_controller(harness, stored):
+        restore_networks(harness.api, stored)
+        async with controller(harness):
             harness.apply(*(pod(f"new-{name}", name) for name in networks))
             await harness.running(*(f"new-{name}" for name in networks))
 

@@ -3,11 +3,11 @@
 import pytest
 
 from dragoman_testkit.sandbox.apiserver import ApiServer
-from tests.compat.controller import running_controller
+from tests.compat.controller import controller, restore_networks
 from tests.compat.recorders import KINDS
 from tests.compat.recorders.network_recipes import NETWORKS, PODS, furnish, pod
 from tests.compat.releases import create_environment
-from tests.compat.stored import NETWORK_RECIPES, oldest_and_last, records, restore
+from tests.compat.stored import NETWORK_RECIPES, records, restore, with_either_agent
 from tests.e2e.workplace import workplace
 
 pytestmark = [pytest.mark.kernel, pytest.mark.variation, pytest.mark.asyncio(loop_scope="session")]
@@ -24,8 +24,7 @@ def ready_networks(networks):
     }
 
 
-@oldest_and_last(NETWORK_RECIPES)
-@pytest.mark.parametrize("agent", ["today", "released"])
+@with_either_agent(NETWORK_RECIPES)
 async def test_recreated_pods_get_their_addresses_and_the_same_networks_are_ready(stored, agent, tmp_path):
     async with workplace() as make:
         harness = await make(api=ApiServer(extra=KINDS))
@@ -36,7 +35,8 @@ async def test_recreated_pods_get_their_addresses_and_the_same_networks_are_read
         restore(harness.api, *classes, *(body for kind in KEPT for body in stored.all(kind)))
         await harness.start()
 
-        async with running_controller(harness, stored):
+        restore_networks(harness.api, stored)
+        async with controller(harness):
             harness.apply(*map(pod, PODS))
             await harness.running(*PODS)
             ready = ready_networks(stored.all("Network"))

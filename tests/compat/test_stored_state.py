@@ -49,6 +49,18 @@ from tests.support.iproute import ip
 _ETH_P_IP = 0x0800
 
 
+def assert_includes(now, was):
+    """Compare JSON values. An object may have gained keys."""
+    if isinstance(was, dict):
+        for key, value in was.items():
+            assert_includes(now[key], value)
+    elif isinstance(was, list):
+        for pair in zip(now, was, strict=True):
+            assert_includes(*pair)
+    else:
+        assert now == was
+
+
 @pytest.fixture
 def pod():
     with netns.private_host(), netns.pod() as created:
@@ -61,8 +73,8 @@ def pod():
         pytest.param(each.node, (each.devices, each.links), id=f"{each}-node")
         for each in NODES_WITH_OBJECTS + WITH_OPTIONS
     ]
-    + [pytest.param(each.cards, (4, 3), id=f"{each}-cards") for each in RELEASES]
-    + [pytest.param(each.path("bond.db"), (3, 3), id=f"{each}-bond") for each in SINCE_0_1_2],
+    + [pytest.param(each.cards, (4, 3), id=f"{each}-cards") for each in RELEASES[:-1]]
+    + [pytest.param(each.path("bond.db"), (3, 3), id=f"{each}-bond") for each in SINCE_0_1_2[:-1]],
 )
 def test_the_ledger_opens_whole(file, counts):
     query = "SELECT claim_uid, request, document FROM "
@@ -81,7 +93,8 @@ def test_the_ledger_opens_whole(file, counts):
             assert row.allocation_digest == was.get("allocation_digest", "")
             assert msgspec.to_builtins(row.lost_from) == was.get("lost_from")
             assert list(row.joined_requests) == was.get("joined_requests", [])
-            assert (msgspec.to_builtins(row.safeguards) or {}).items() >= (was.get("safeguards") or {}).items()
+            for field in ("safeguards", "addresses", "conflicts", "admitted_pods", "allocated_network"):
+                assert_includes(json.loads(msgspec.json.encode(getattr(row, field))), was.get(field) or {})
             link = (was["prepared"]["target"] or {}).get("link", {})
             assert row.created_in_pod == link.get("created_in_pod", False)
             assert list(getattr(row.target, "redundant_ports", ())) == link.get("redundant_ports", [])
@@ -178,7 +191,7 @@ def test_a_dhcp_lease_is_renewed_and_released(stored, pod, tmp_path):
 
 
 @pytest.mark.kernel
-@pytest.mark.parametrize("stored", RELEASES, ids=str)
+@pytest.mark.parametrize("stored", RELEASES[:-1], ids=str)
 @pytest.mark.parametrize(("name", "index", "vlan", "driver"), [("link", 0, 100, "igbvf"), ("vfio", 1, 200, "vfio-pci")])
 def test_a_vf_is_recovered_after_a_reboot_and_freed(stored, tmp_path, name, index, vlan, driver):
     record = replace(records(stored.cards)[name], snapshot=None, attached=None, netns=None)

@@ -5,7 +5,7 @@ import compileall
 import pytest
 
 from dragoman_testkit import objects
-from tests.compat.commits import V0_1_9
+from tests.compat.commits import LAST
 from tests.lab import hardware, rdma
 from tests.lab.node import running_lab
 
@@ -15,8 +15,8 @@ def pytest_ignore_collect(config):
 
 
 def pytest_collection_finish(session):
-    """Install and compile 0.1.9 while collecting on the host. That would take minutes in the guest."""
-    needs_release = any("release_0_1_9" in item.fixturenames for item in session.items)
+    """Install and compile the last release while collecting on the host. That would take minutes in the guest."""
+    needs_release = any("last_release" in item.fixturenames for item in session.items)
     if needs_release and not hardware.in_guest():
         compileall.compile_dir(_released_packages(), quiet=1)
 
@@ -24,7 +24,7 @@ def pytest_collection_finish(session):
 def _released_packages():
     from tests.compat.releases import packages_of  # noqa: PLC0415 - few tests need it, and imports are slow
 
-    return packages_of(V0_1_9)
+    return packages_of(LAST)
 
 
 @pytest.hookimpl(wrapper=True)
@@ -68,8 +68,8 @@ def nics():
 
 
 @pytest.fixture
-def release_0_1_9():
-    """The variables with which a new interpreter runs 0.1.9. It shares the other libraries' bytecode."""
+def last_release():
+    """The variables with which a new interpreter runs the last release. It shares the other libraries' bytecode."""
     return {"PYTHONPATH": str(_released_packages()), "DRAGOMAN_BLOCKED_PLUGINS": '["dragoman-testkit"]'}
 
 

@@ -1,4 +1,4 @@
-"""A pod on VLAN Networks goes through the upgrade from 0.1.9, and then through a reboot."""
+"""A pod on VLAN Networks goes through the upgrade from the last release, and then through a reboot."""
 
 import sys
 import uuid
@@ -20,12 +20,12 @@ VLANS = {"macvlan": 100, "ipvlan": 101, "vlan": 102}
 """By the type of a Network, which is also its name."""
 CONTROLLER = ["controller", "--listen=off", "--no-leader-elect"]
 START_TIMEOUT = 5 * TIMEOUT
-"""0.1.9 cannot be forked, so it needs a new interpreter."""
+"""The last release cannot be forked, so it needs a new interpreter."""
 
 
 @pytest.fixture
 async def lab(lab):
-    """A node of its own, whose state only 0.1.9 has written."""
+    """A node of its own, whose state only the last release has written."""
     await lab.agent.terminate(TIMEOUT)
     settings = {"podUid": str(uuid.uuid4()), "pluginConfigs": {"network": {"graceSeconds": 0.5}}}
     async with lab_node("upgraded", ApiServer(extra=KINDS), **settings) as node:
@@ -57,8 +57,9 @@ def are_ready(lab):
     return [each["status"] for each in conditions if each["type"] == "Ready"] == ["True"] * len(VLANS)
 
 
-def classes_with_record(lab):
-    return {body["metadata"]["name"] for body in lab.api.list("deviceclasses") if len(body["spec"]["config"]) == 2}
+def forget_statuses(lab):
+    for body in lab.api.list("networks"):
+        lab.api.update_status(body | {"status": {}})
 
 
 @asynccontextmanager
@@ -72,34 +73,33 @@ async def running_process(starting):
         await process.wait()
 
 
-async def start_0_1_9(lab, environ):
+async def start_last_release(lab, environ):
     """Start its agent and return that, once its controller has made the Networks ready."""
-    limits = {key: seconds for key, seconds in lab.settings()["limits"].items() if key != "chooseRole"}
-    agent = lab.another_agent("released", podUid=str(uuid.uuid4()), limits=limits)
+    agent = lab.another_agent("released", podUid=str(uuid.uuid4()))
     agent.forked, agent.environ = False, environ
     settings, log = lab.node.folder / "released.yaml", lab.node.folder / "controller.log"
     async with running_process(agent_process.spawn(sys.executable, settings, CONTROLLER, log, environ)):
         await agent.start(START_TIMEOUT)
         await lab.until(lambda: are_ready(lab), "the Networks are ready", START_TIMEOUT)
-    assert {each["version"] for each in await agent.ask("plugins") if each["name"] in VLANS} == {"0.1.9"}
+    assert {each["version"] for each in await agent.ask("plugins") if each["name"] in VLANS} == {"0.1.10"}
     return agent
 
 
-async def test_a_running_pod_keeps_its_links_in_the_upgrade_and_gets_them_back_after_a_reboot(lab, release_0_1_9):
+async def test_a_running_pod_keeps_its_links_in_the_upgrade_and_gets_them_back_after_a_reboot(lab, last_release):
     await add_router(lab)
     for name, vlan in VLANS.items():
         addressing = {"ranges": [f"10.0.{vlan}.0/24"], "gateways": [f"10.0.{vlan}.1"]}
         lab.apply(networks.network(name, type=name, parent="virt1", vlan=vlan, **addressing))
-    old_agent = await start_0_1_9(lab, release_0_1_9)
+    old_agent = await start_last_release(lab, last_release)
     lab.apply(networks.pod("app", *VLANS))
     await lab.running("app")
     await reaches_router(lab, "app", *VLANS)
     links, link_indexes, assigned = lab.pod_links("app"), await indexes(lab), addresses(lab)
-    assert classes_with_record(lab) == set()
 
+    forget_statuses(lab)
     settings, log = lab.node.settings_file, lab.node.folder / "controller.log"
     async with running_process(forks.spawn_daemon(sys.executable, settings, CONTROLLER, log, {})):
-        await lab.until(lambda: classes_with_record(lab) == set(VLANS), "the new controller has written the classes")
+        await lab.until(lambda: are_ready(lab), "the new controller has handled the Networks")
         await lab.agent.start()
         assert await old_agent.terminate(TIMEOUT) == 0
         lab.apply(networks.pod("later", "macvlan"))

@@ -1,32 +1,27 @@
-"""The controller adds the record to a Network's class in an upgrade, and 0.1.9's removes it. Neither is an edit."""
+"""Neither an upgrade from the last release nor the rollback to it is an edit of a Network."""
 
 import sys
-from contextlib import asynccontextmanager
 
 import pytest
 
-from dragoman_kit.allocated_networks import RECORD_DRIVER
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox.apiserver import ApiServer
-from tests.compat.commits import V0_1_9
+from tests.compat.commits import LAST
+from tests.compat.controller import controller
 from tests.compat.recorders import KINDS
 from tests.compat.releases import each_release
 from tests.e2e.harness import UPLINK
 from tests.e2e.workplace import workplace
-from tests.support import forks
+from tests.objects.addresses import load_balancer
 
 pytestmark = [pytest.mark.kernel, pytest.mark.variation, pytest.mark.asyncio(loop_scope="session")]
 LAN = {
     "apiVersion": "dragoman.dev/v1alpha1",
     "kind": "Network",
     "metadata": {"name": "lan"},
-    "spec": {"type": "macvlan", "parent": UPLINK, "ranges": ["192.0.2.0/24"]},
+    "spec": {"type": "macvlan", "parent": UPLINK, "ranges": ["192.0.2.0/24"], "namespaces": ["default"]},
 }
-VERSION_ANNOTATIONS = ("precedence", "served-classes", "superseded-classes")
-
-
-def has_record(config):
-    return any(entry["opaque"]["driver"] == RECORD_DRIVER for entry in config)
+VERSION_ANNOTATIONS = ("precedence", "served-classes", "superseded-classes", "record", "retired")
 
 
 def is_ready(harness):
@@ -41,11 +36,7 @@ def version_in_force(harness):
     annotations = [item for body in (device_class, *others) for item in body["metadata"]["annotations"].items()]
     events = harness.api.list("events")
     return {
-        "class": (
-            device_class["metadata"]["uid"],
-            device_class["spec"]["selectors"],
-            device_class["spec"]["config"][0],
-        ),
+        "class": (device_class["metadata"]["uid"], device_class["spec"]),
         "others": {body["metadata"]["uid"]: body["spec"] for body in others},
         "annotations": sorted(item for item in annotations if item[0].endswith(VERSION_ANNOTATIONS)),
         "conditions": harness.api.get("networks", "lan")["status"]["conditions"],
@@ -53,34 +44,13 @@ def version_in_force(harness):
     }
 
 
-@asynccontextmanager
-async def controller(harness, python):
-    """Enter once this release's controller has written the class."""
-
-    def has_written():
-        classes = [body for body in harness.api.list("deviceclasses") if body["metadata"]["name"] == "lan"]
-        return classes and has_record(classes[0]["spec"]["config"]) == (python == sys.executable)
-
-    settings, log = harness.node.settings_file, harness.node.folder / "controller.log"
-    process = await forks.spawn_daemon(python, settings, ["controller", "--listen=off"], log, {})
-    try:
-        await harness.until(has_written, "the controller has written the class")
-        yield
-    finally:
-        process.terminate()
-        await process.wait()
-
-
 async def place(harness, name):
-    """Create a pod, and return whether its allocation has the record."""
-    harness.start_pod(name, request=objects.request("net", "lan"))
-
-    def allocation():
+    def is_allocated():
         claims = (claim for claim in harness.api.list("resourceclaims") if claim["metadata"]["name"].startswith(name))
-        return next((claim.get("status", {}).get("allocation") for claim in claims), None)
+        return any(claim.get("status", {}).get("allocation") for claim in claims)
 
-    await harness.until(allocation, f"pod {name} is placed")
-    return has_record(allocation()["devices"]["config"])
+    harness.start_pod(name, request=objects.request("net", "lan"))
+    await harness.until(is_allocated, f"pod {name} is placed")
 
 
 async def assert_current(harness, *pods):
@@ -92,33 +62,34 @@ async def assert_current(harness, *pods):
     assert not [item for item in (*status["problems"], *status["notes"]) if "Outdated" in str(item)]
 
 
-@each_release(V0_1_9)
+@each_release(LAST)
 async def test_running_and_waiting_pods_outlast_the_upgrade_and_the_rollback(released_python, release):
     async with workplace() as make:
         harness = await make(api=ApiServer(extra=KINDS), pluginConfigs={"network": {"graceSeconds": 0.5}})
         harness.agent.python = released_python
-        harness.apply(LAN)
+        harness.apply(LAN, load_balancer("ingress", "192.0.2.240"))
         await harness.start()
         async with controller(harness, released_python):
             await harness.until(lambda: is_ready(harness), "the Network is ready")
-            assert not await place(harness, "first")
+            await harness.until(lambda: "serviceAddresses" in str(harness.api.list("addresspools")), "it has a record")
+            await place(harness, "first")
             await harness.running("first")
         before = version_in_force(harness)
 
         # Without an agent, a pod waits with the class that it was placed with.
         await harness.agent.terminate()
-        assert not await place(harness, "second")
+        await place(harness, "second")
         async with controller(harness, sys.executable):
             harness.agent.python = sys.executable
             await harness.start()
-            assert await place(harness, "third")
+            await place(harness, "third")
             await assert_current(harness, "first", "second", "third")
             for name in ("first", "second", "third"):
                 assert harness.claim_of(name)["status"]["devices"][0]["data"]["podNetwork"]["name"] == "lan"
             assert version_in_force(harness) == before
 
         await harness.agent.terminate()
-        assert await place(harness, "fourth")
+        await place(harness, "fourth")
         async with controller(harness, released_python):
             harness.agent.python = released_python
             await harness.start()
@@ -127,6 +98,6 @@ async def test_running_and_waiting_pods_outlast_the_upgrade_and_the_rollback(rel
 
         slices = harness.slice_versions()
         async with controller(harness, sys.executable):
-            assert await place(harness, "fifth")
+            await place(harness, "fifth")
             await assert_current(harness, "first", "second", "third", "fourth", "fifth")
             assert (version_in_force(harness), harness.slice_versions()) == (before, slices)
