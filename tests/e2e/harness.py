@@ -195,7 +195,7 @@ class Harness:
     def scheduling(self, pod: str) -> str:
         """Return why a pod is not scheduled, "" where it is."""
         conditions = (self.api.get("pods", pod, "default").get("status") or {}).get("conditions") or ()
-        return "; ".join(condition.get("message", "") for condition in conditions)
+        return "; ".join(each.get("message", "") for each in conditions if each["type"] == "PodScheduled")
 
     def container(self, pod: str, name: str = "app") -> JsonObject:
         """Return the state of a container; empty before there is one."""

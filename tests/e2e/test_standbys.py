@@ -218,7 +218,8 @@ async def test_after_a_reboot_only_the_pod_in_the_reservation_answers(make_harne
 async def test_a_ready_standby_goes_first_and_a_vanished_successor_is_passed_over(make_harness, machine):
     lan = await with_standby(make_harness, machine)
     await lan.start("three", "four")
-    lan.set_ready("three")
+    for name in ("two", "four"):
+        lan.set_ready(name, ready=False)
     await lan.remove("one")
     await lan.is_served_by("three")
 

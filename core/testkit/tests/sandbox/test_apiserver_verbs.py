@@ -177,6 +177,14 @@ async def test_a_scheduled_pod_is_only_marked_until_its_kubelet_deletes_it(
     assert server.list("pods") == []
 
 
+async def test_a_pod_has_its_own_grace_period_which_a_second_deletion_only_shortens(server: ApiServer) -> None:
+    spec = {"nodeName": "n1", "terminationGracePeriodSeconds": 90}
+    server.create({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p", "namespace": "ns"}, "spec": spec})
+    for asked, expected in ((None, 90), (120, 90), (5, 5), (None, 5)):
+        server.delete("pods", "p", "ns", grace_seconds=asked)
+        assert server.get("pods", "p", "ns")["metadata"]["deletionGracePeriodSeconds"] == expected
+
+
 async def test_a_collection_is_deleted_by_selector(http: aiohttp.ClientSession, server: ApiServer) -> None:
     for node in ("n1", "n2"):
         server.create(slice_of(node, node=node))

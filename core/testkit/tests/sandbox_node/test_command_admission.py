@@ -57,6 +57,11 @@ def test_what_is_right_is_taken(good: JsonObject) -> None:
         (changed(POD, "spec.containers", "app"), "spec.containers: "),
         (changed(POD, "spec.containers", []), "spec.containers: Required value"),
         (changed(POD, "spec.containers.0.name", None), "spec.containers[0].name: "),
+        (changed(POD, "spec.terminationGracePeriodSeconds", "5"), "spec.terminationGracePeriodSeconds: must be"),
+        (
+            changed(POD, "spec.containers.0.lifecycle", {"preStop": {"sleep": {"seconds": -1}}}),
+            "spec.containers[0].lifecycle.preStop.sleep.seconds: must be a non-negative integer",
+        ),
         (changed(POD, "spec.containers.0.command", "sleep 1"), "spec.containers[0].command: must be a list of strings"),
         (changed(POD, "spec.securityContext", {"sysctls": [{"name": "net.a", "value": 1}]}), "sysctls: must be a list"),
         (changed(POD, "spec.securityContext", {"sysctls": {"net.a": "1"}}), "sysctls: must be a list"),

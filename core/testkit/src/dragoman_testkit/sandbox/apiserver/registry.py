@@ -129,15 +129,16 @@ class Registry:
         """Delete an object; finalizers, and the grace period of a scheduled pod, only mark it as deleted."""
         old = self.get(resource, namespace, name)
         self._check_preconditions(resource, old, preconditions or {})
-        waits_for_node = resource.graceful and grace_seconds != 0 and bool((old.get("spec") or {}).get("nodeName"))
-        if not waits_for_node and not old["metadata"].get("finalizers"):
+        metadata, spec = old["metadata"], old.get("spec") or {}
+        waits_for_node = resource.graceful and grace_seconds != 0 and bool(spec.get("nodeName"))
+        if not waits_for_node and not metadata.get("finalizers"):
             return self._remove(resource, old)
 
-        if "deletionTimestamp" in old["metadata"]:
-            return old
-        grace = 30 if grace_seconds is None else grace_seconds  # Kubernetes' default for pods
-        marks = {"deletionTimestamp": self.timestamp(), "deletionGracePeriodSeconds": grace if waits_for_node else 0}
-        return self._store.put(resource, {**old, "metadata": {**old["metadata"], **marks}})
+        grace = (grace_seconds or _grace_period(spec)) if waits_for_node else 0
+        if "deletionTimestamp" in metadata and grace >= metadata["deletionGracePeriodSeconds"]:
+            return old  # A second deletion can only shorten the grace period.
+        marks = {"deletionTimestamp": metadata.get("deletionTimestamp") or self.timestamp()}
+        return self._store.put(resource, {**old, "metadata": metadata | marks | {"deletionGracePeriodSeconds": grace}})
 
     def timestamp(self) -> str:
         """Return the present time as the API writes it."""
@@ -243,3 +244,9 @@ def _forget_deallocated(resource: Resource, new: JsonObject, old: JsonObject) ->
     new["status"] = {**new["status"], "devices": copy.deepcopy(kept)}
     if not kept:
         del new["status"]["devices"]
+
+
+def _grace_period(pod_spec: JsonObject) -> int:
+    """Return a pod's ``terminationGracePeriodSeconds``, or Kubernetes' default."""
+    seconds: int | None = pod_spec.get("terminationGracePeriodSeconds")
+    return 30 if seconds is None else seconds

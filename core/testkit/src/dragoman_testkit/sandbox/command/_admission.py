@@ -17,6 +17,7 @@ from dragoman_allocator.objects import (
 from dragoman_allocator.validation.manifests import header_problem, pod_problems, problems
 from dragoman_hookspecs import ConfigWarning, JsonObject
 from dragoman_kit.commands.workloads import PodTemplate, pod_templates
+from dragoman_kit.json_access import object_at
 from dragoman_testkit.sandbox import deployments
 from dragoman_testkit.sandbox.command import _kinds
 
@@ -97,7 +98,7 @@ def _is_valid_replica_count(count: object) -> bool:
 
 
 def _pod_errors(template: PodTemplate) -> Iterator[str]:
-    """Check a pod's commands and sysctls."""
+    """Check a pod's commands, its sysctls and the times for its end."""
     pod = template.body
     prefix = template.prefix  # the pod's path within its workload
     decode(Pod, pod)
@@ -105,8 +106,16 @@ def _pod_errors(template: PodTemplate) -> Iterator[str]:
         for key in ("command", "args"):
             if not _is_texts(container.get(key)):
                 yield f"{prefix}spec.containers[{index}].{key}: must be a list of strings"
+        if not _is_seconds(object_at(container, "lifecycle", "preStop", "sleep").get("seconds")):
+            yield f"{prefix}spec.containers[{index}].lifecycle.preStop.sleep.seconds: must be a non-negative integer"
+    if not _is_seconds(pod["spec"].get("terminationGracePeriodSeconds")):
+        yield f"{prefix}spec.terminationGracePeriodSeconds: must be a non-negative integer"
     if not _has_valid_sysctls(pod["spec"].get("securityContext") or {}):
         yield f"{prefix}spec.securityContext.sysctls: must be a list of objects whose name and value are strings"
+
+
+def _is_seconds(value: object) -> bool:
+    return value is None or (type(value) is int and 0 <= value < 2**63)
 
 
 def _has_valid_sysctls(context: object) -> bool:

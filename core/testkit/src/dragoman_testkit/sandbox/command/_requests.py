@@ -11,11 +11,12 @@ from dragoman.control.server import Call, Handler
 from dragoman_allocator.validation.manifests import header_problem
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_kit.commands.workloads import pod_templates
+from dragoman_kit.json_access import objects_at
 from dragoman_testkit.sandbox.apiserver import StatusError
 from dragoman_testkit.sandbox.command import _admission, _view
 from dragoman_testkit.sandbox.command._apply import Applier
 from dragoman_testkit.sandbox.command._kinds import RequestFailed, by_name, full_names, of_object
-from dragoman_testkit.sandbox.node import SandboxNode
+from dragoman_testkit.sandbox.node import SandboxNode, WaitTimeout
 
 
 class Requests:
@@ -70,11 +71,22 @@ class Requests:
         except StatusError as error:
             raise RequestFailed(error.message) from error
 
-        if plural == "pods":
-            await self._node.until(
-                lambda: all(pod["metadata"]["uid"] != uid for pod in self._objects(plural, name)), f"pod {name} is gone"
-            )
-        return f"{plural}/{name} deleted"
+        return await self._until_gone(name, uid) if plural == "pods" else f"{plural}/{name} deleted"
+
+    async def _until_gone(self, name: str, uid: str) -> str:
+        """Wait for the end of a deleted pod, and return the line of output. A long grace period is not waited for."""
+
+        def remaining() -> list[JsonObject]:
+            return [pod for pod in self._objects("pods", name) if pod["metadata"]["uid"] == uid]
+
+        try:
+            await self._node.until(lambda: not remaining(), f"pod {name} is gone")
+        except WaitTimeout:
+            containers = (each for pod in remaining() for each in objects_at(pod, "status", "containerStatuses"))
+            if not any("running" in container["state"] for container in containers):
+                raise
+            return f"pods/{name} is terminating, and is killed after its grace period"
+        return f"pods/{name} deleted"
 
     async def _get(self, call: Call) -> JsonObject:
         kind, name = by_name(call.params["kind"]), call.params.get("name")

@@ -52,7 +52,7 @@ def why_waiting(pod: JsonObject, events: Sequence[JsonObject]) -> list[str]:
     notes = [f"{entry['reason']}: {entry['message']}" for entry in waiting]
     if not notes:
         conditions = status.get("conditions") or ()
-        notes = [condition["message"] for condition in conditions if condition["status"] == "False"]
+        notes = [each["message"] for each in conditions if (each["type"], each["status"]) == ("PodScheduled", "False")]
     if status.get("message"):  # The kubelet has rejected the pod.
         return [status["message"]]
     if status.get("phase") != "Pending" and "deletionTimestamp" not in pod["metadata"]:

@@ -1,10 +1,13 @@
 """Reports the progress of the sandbox's pods to the fake API server, in their status and in events."""
 
+import time
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from dragoman.model.claims.claim import ClaimRef
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.json_access import object_at, objects_at
+from dragoman_kit.timestamps import format_time
 from dragoman_testkit.sandbox.apiserver import ApiServer, StatusError
 from dragoman_testkit.sandbox.kubelet import ContainerSpec, PodSpec
 from dragoman_testkit.sandbox.pods._limits import LimitClaim
@@ -33,6 +36,11 @@ class PodStatusWriter:
         current = self._read(pod)
         return current is not None and "deletionTimestamp" not in current["metadata"]
 
+    def grace_seconds(self, pod: JsonObject) -> int:
+        """Return how long a pod that is being deleted may take to end. It is 0 once its object is gone."""
+        current = self._read(pod)
+        return current["metadata"].get("deletionGracePeriodSeconds", 0) if current else 0
+
     def unschedulable(self, pod: JsonObject, why: str) -> None:
         """Report that the pod waits for devices; the same reason twice is written once."""
         condition = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": why}
@@ -59,7 +67,7 @@ class PodStatusWriter:
     def running(self, pod: JsonObject, container: str, restarts: int, ips: Sequence[str]) -> None:
         """Report that a container runs; the pod does once none of its containers waits."""
         self._state(pod, container, {"running": {}}, restarts)
-        self._change(pod, podIP=ips[0], podIPs=[{"ip": ip} for ip in ips])
+        self._change(pod, podIP=ips[0], podIPs=[{"ip": ip} for ip in ips], conditions=self._with_readiness(pod))
 
     def health(self, pod: JsonObject, container: str, resources: Sequence[JsonObject]) -> None:
         """Report the health of a running container's devices."""
@@ -68,6 +76,7 @@ class PodStatusWriter:
     def ended(self, pod: JsonObject, container: str, code: int, restarts: int) -> None:
         """Report that a container's process has exited."""
         self._state(pod, container, {"terminated": {"exitCode": code}}, restarts)
+        self._change(pod, conditions=self._with_readiness(pod))
 
     def phase(self, pod: JsonObject, phase: str) -> None:
         """Report the phase."""
@@ -105,6 +114,24 @@ class PodStatusWriter:
             }
         )
         self._events[metadata["uid"], reason, message] = event["metadata"]["name"]
+
+    def _with_readiness(self, pod: JsonObject) -> list[JsonObject]:
+        """Return the pod's conditions, where ``Ready`` says whether all its containers run.
+
+        Only a container's start and end write this, so a test can play a readiness probe in between.
+        """
+        current = self._read(pod)
+        running = {each["name"] for each in objects_at(current, "status", "containerStatuses") if each.get("ready")}
+        ready: JsonObject = {"type": "Ready", "status": "True", "lastTransitionTime": format_time(time.time())}
+        if unready := [each["name"] for each in pod["spec"]["containers"] if each["name"] not in running]:
+            message = f"containers with unready status: [{' '.join(unready)}]"
+            ready |= {"status": "False", "reason": "ContainersNotReady", "message": message}
+
+        by_type = {each["type"]: each for each in objects_at(current, "status", "conditions")}
+        before = by_type.get("Ready", {})
+        if before.get("status") == ready["status"] and "lastTransitionTime" in before:
+            ready["lastTransitionTime"] = before["lastTransitionTime"]
+        return list((by_type | {"Ready": ready}).values())
 
     def _state(self, pod: JsonObject, name: str, state: JsonObject, restarts: int) -> None:
         self._container(pod, name, restartCount=restarts, ready="running" in state, state=state)
@@ -163,6 +190,12 @@ def _container_spec(container: JsonObject, mappings: Sequence[JsonObject]) -> Co
     claims = [(entry["name"], entry.get("request")) for entry in entries]
     claims += [(_FOR_LIMITS, each["requestName"]) for each in mappings if each["containerName"] == container["name"]]
     return ContainerSpec(name=container["name"], claims=claims)
+
+
+def pre_stop_seconds(container: JsonObject) -> int:
+    """Return for how long a container's ``preStop`` hook sleeps. Other kinds of hook are ignored."""
+    seconds: int = object_at(container, "lifecycle", "preStop", "sleep").get("seconds") or 0
+    return seconds
 
 
 def command(container: JsonObject) -> list[str]:

@@ -2,11 +2,13 @@
 
 Claims are created and allocated, the kubelet prepares them, and the runtime starts the sandbox and the containers.
 A failed step is reported as an event and retried; it counts as a restart only where a kubelet counts one.
-At the end, containers and sandbox stop, and the claims are unprepared and released.
+When the pod is deleted, each container gets its ``preStop`` sleep and SIGTERM, and is killed after the grace period.
+Then the sandbox stops, and the claims are unprepared and released.
 """
 
 import asyncio
 import contextlib
+import signal
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
 
@@ -17,7 +19,7 @@ from dragoman_testkit.sandbox.cdi import NODE_NOT_GIVEN
 from dragoman_testkit.sandbox.kubelet import FakeKubelet, PodSpec, PrepareFailed, UnprepareFailed
 from dragoman_testkit.sandbox.pods import _limits
 from dragoman_testkit.sandbox.pods._claims import PodClaims
-from dragoman_testkit.sandbox.pods._status import PodStatusWriter, command, pod_spec
+from dragoman_testkit.sandbox.pods._status import PodStatusWriter, command, pod_spec, pre_stop_seconds
 from dragoman_testkit.sandbox.runtime import (
     CreateContainerError,
     FakeContainer,
@@ -78,6 +80,8 @@ class PodWorker:
         """The pod as the kubelet knows it. It is set once preparing begins, and then the claims need unpreparing."""
         self._creating: asyncio.Task[FakeSandbox] | None = None
         """The latest attempt to create the pod sandbox. It outlives a deletion of the pod, so ``_down`` awaits it."""
+        self._restarts: dict[FakeContainer, int] = {}
+        """The containers that this worker has started, each with its number of failed starts."""
 
     async def run(self) -> None:
         """Run the pod. Cancelling this leaves everything as it is."""
@@ -213,6 +217,7 @@ class PodWorker:
             else:
                 for problem in container.node_problems:
                     self._status.event(self.pod, NODE_NOT_GIVEN, f"container {name} {problem}")
+                self._restarts[container] = restarts
                 self._status.running(self.pod, name, restarts, sandbox.ips)
                 code = await self._wait_reporting_health(spec, container)
                 self._status.ended(self.pod, name, code, restarts)
@@ -242,12 +247,42 @@ class PodWorker:
                 self.sandbox = await self._creating
 
         if self.sandbox:
+            await self._terminate_containers()
             await runtime.stop_sandbox(self.sandbox)
         if self._spec:
             await self._unprepare(self._spec)
         if self.sandbox:
             await runtime.remove_sandbox(self.sandbox)
         self._claims.release(self.pod)
+
+    async def _terminate_containers(self) -> None:
+        """Ask the running containers to exit, and kill those that still run after the grace period."""
+        running = [container for container in self._restarts if container.running]
+        async with asyncio.TaskGroup() as group:
+            killer = group.create_task(self._kill_after_grace_period(running))
+            await asyncio.gather(*map(self._terminate, running))
+            killer.cancel()
+
+    async def _terminate(self, container: FakeContainer) -> None:
+        body = next(body for body in self.pod["spec"]["containers"] if body["name"] == container.name)
+        async with asyncio.TaskGroup() as group:
+            exited = group.create_task(container.wait())
+            if seconds := pre_stop_seconds(body):
+                await finished(self._node.clock, seconds, exited)
+            container.send(signal.SIGTERM)
+        self._status.ended(self.pod, container.name, exited.result(), self._restarts[container])
+
+    async def _kill_after_grace_period(self, containers: list[FakeContainer]) -> None:
+        clock, api = self._node.clock, self._node.api
+        start = clock.monotonic()
+        # A second deletion can shorten the grace period.
+        while (left := start + self._status.grace_seconds(self.pod) - clock.monotonic()) > 0:
+            async with asyncio.TaskGroup() as group:
+                changed = group.create_task(api.changed(api.version))
+                await finished(clock, left, changed)
+                changed.cancel()
+        for container in containers:
+            container.send(signal.SIGKILL)
 
     async def _unprepare(self, spec: PodSpec) -> None:
         while True:

@@ -97,9 +97,19 @@ class FakeContainer:
             raise RunContainerError(f"failed to fulfil mount request: {vanished[0]} has vanished")
 
     async def wait(self) -> int:
-        """Wait until its process exits, and return the exit code."""
+        """Wait until its process exits, and return the exit code. For a signal, that is 128 plus its number."""
         assert self._process, "the container was not started"
-        return await self._process.wait()
+        was_running = self.running
+        code = await self._process.wait()
+        if was_running:  # As with PID 1 of a real container, its children end with it.
+            _kill_group(self._process)
+        return code if code >= 0 else 128 - code
+
+    def send(self, number: signal.Signals) -> None:
+        """Send a signal to its process, if that runs."""
+        if pid := self.pid:
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(pid, number)
 
     def output(self) -> str:
         """Return what its process has written so far."""
@@ -158,7 +168,11 @@ class FakeContainer:
 
 async def _kill(process: asyncio.subprocess.Process) -> None:
     if process.returncode is None:
-        # The whole group: a shell's child would keep the pod's network namespace alive.
-        with contextlib.suppress(ProcessLookupError):
-            os.killpg(process.pid, signal.SIGKILL)
+        _kill_group(process)
     await process.wait()
+
+
+def _kill_group(process: asyncio.subprocess.Process) -> None:
+    """Kill a process with its children, which would keep the pod's network namespace alive."""
+    with contextlib.suppress(ProcessLookupError):
+        os.killpg(process.pid, signal.SIGKILL)
