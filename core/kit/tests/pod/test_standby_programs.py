@@ -3,6 +3,8 @@
 import contextlib
 import json
 import socket
+import subprocess
+import time
 
 import pytest
 
@@ -162,8 +164,17 @@ def test_a_standby_uses_its_second_link_and_then_routes_like_a_first_holder(lan,
         lan.take_over()
         for accepted, own in opened:
             check_alive(accepted, own)
-    assert link_to(lan, FAR[V4]) == link_to(lan, FAR[V6]) == "net1"
+            assert link_to(lan, f"{own.getpeername()[0]} from {own.getsockname()[0]}") == "net2"
+        assert link_to(lan, FAR[V4]) == link_to(lan, FAR[V6]) == "net1"
+
     if order != "second link after the muting":
+        stand_by(lan)
+        deadline = time.monotonic() + 60
+        with lan.pod.entered():
+            while subprocess.check_output(["ss", "--tcp", "--no-header"]):
+                assert time.monotonic() < deadline, "the connections have not ended"
+                time.sleep(0.01)
+        lan.take_over()
         assert routing(lan) == of_holder
 
 

@@ -9,17 +9,21 @@ stands by for 192.0.2.50/24, and link 4 has 192.0.2.220/24::
     32765  to 192.0.2.0/24 lookup 5000003          the routes of link 3, over link 4
 
 The first rule also records that the link stands by, for a peer that is attached later. Until then its table is empty.
-Connections that were opened over the peer keep its address, and so outlast the takeover (``pins``).
+
+Connections that were opened over the peer keep its address, and stay on that link after the takeover. Within the subnet
+``pins`` sees to that. One that leads through a gateway gets a host route in table 5000003, and the rule ``from
+192.0.2.220 lookup 5000003``, since a source check or a strict ``rp_filter`` would end it on link 3.
 
 Multicast stays on the muted link, and nothing is led over ``eth0``. ``inside`` is a netlink handle in the pod.
 """
 
 import contextlib
 import ipaddress
+import socket
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from dragoman_hookspecs import Route
-from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure
+from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure, _sock_diag
 from dragoman_kit.pod._routing import detours, entries, numbers, subnets
 from dragoman_kit.pod._routing.entries import Subnet
 from dragoman_kit.pod._routing.numbers import FIRST_MUTED_TABLE, FIRST_PEER_TABLE, MAIN_TABLE, STANDBY
@@ -33,20 +37,50 @@ _ROUTE_KEYS = ("family", "dst", "dst_len", "type", "scope", "priority", "gateway
 def mark(inside: Netlink, link: LinkInfo) -> None:
     """Record that a link with its addresses stands by. Call ``update`` next. Raises ``OSError``."""
     for host in map(subnets.host, filter(subnets.is_routable, inside.addresses(link.index))):
-        rule = entries.lookup(entries.family_of(host), FIRST_MUTED_TABLE + link.index, protocol=STANDBY)
-        entries.add_rule_entry(inside, rule | entries.selector("src", host) | {"priority": numbers.BEFORE_WRITTEN})
+        rule = _rule_from(host, FIRST_MUTED_TABLE + link.index)
+        entries.add_rule_entry(inside, rule | {"priority": numbers.BEFORE_WRITTEN})
 
 
 def remove(inside: Netlink, index: int) -> None:
-    """Undo ``mark`` and ``update``, also after an interrupted call. Raises ``OSError``."""
+    """Undo ``mark`` and ``update``, but for open connections. Call it in the pod's namespace. Raises ``OSError``."""
     with entries.LOCK:
-        marks, others = _rules(inside)
-        if own := [rule for rule in marks if rule["table"] == FIRST_MUTED_TABLE + index]:
-            detours.replace(inside, others, wanted=[])  # A pod has only one link that can stand by.
-            _fill(inside, FIRST_PEER_TABLE + index, ())
-            _fill(inside, FIRST_MUTED_TABLE + index, ())
-            for rule in own:
-                inside.delete_rule(rule)
+        if any(rule["table"] == FIRST_MUTED_TABLE + index for rule in _rules(inside)[0]):
+            _remove(inside, index, kept=_routes_in_use(inside, FIRST_PEER_TABLE + index))
+
+
+def _remove(inside: Netlink, index: int, kept: Sequence[Entry]) -> None:
+    """Replace a link's rules and routes by those for the ``kept`` host routes. The marks go last, for a repeat."""
+    marks, others = _rules(inside)  # A pod has only one link that can stand by.
+    table = FIRST_PEER_TABLE + index
+    sources = map(ipaddress.ip_network, dict.fromkeys(route["prefsrc"] for route in kept))
+    detours.replace(inside, others, wanted=[_rule_from(source, table) for source in sources])
+    _fill(inside, table, kept)
+    _fill(inside, FIRST_MUTED_TABLE + index, ())
+    for rule in marks:
+        if rule["table"] == FIRST_MUTED_TABLE + index:
+            inside.delete_rule(rule)
+
+
+def _routes_in_use(inside: Netlink, table: int) -> list[Entry]:
+    """Return a host route for each remote address that a connection reaches through one of a table's gateways."""
+    through_gateway = [route for route in inside.table(table) if "gateway" in route]
+    if not through_gateway:
+        return []
+
+    sources = {_configure.own_ip(each) for route in through_gateway for each in inside.addresses(route["oif"])}
+    ends: set[tuple[str, str]] = set()
+    with contextlib.suppress(OSError), _sock_diag.connect() as diag:  # The kernel may lack CONFIG_INET_DIAG.
+        for protocol in (socket.IPPROTO_TCP, socket.IPPROTO_UDP):
+            ends.update((str(each.local), str(each.remote)) for each in _sock_diag.connections(diag, protocol))
+
+    routes = []
+    for local, remote in sorted(ends):
+        host = ipaddress.ip_network(remote)
+        covering = (route for route in through_gateway if entries.contains(entries.destination(route), host))
+        used = inside.look_up_route(remote) if local in sources else None
+        if route := next((route for route in covering if _next_hop(route) == _next_hop(used or {})), None):
+            routes.append(_over(route, route["oif"]) | entries.selector("dst", host) | {"prefsrc": local})
+    return routes
 
 
 def update(inside: Netlink) -> None:
@@ -56,13 +90,14 @@ def update(inside: Netlink) -> None:
         if link := inside.link_at(index):
             _update_link(inside, link)
         else:
-            remove(inside, index)
+            _remove(inside, index, kept=())
 
 
 def _rules(inside: Netlink) -> tuple[list[Entry], list[Entry]]:
-    """List the rules of ``mark``, and those of ``update``."""
+    """List the rules of ``mark``, and the others."""
     rules = entries.rules_of(inside, STANDBY)
-    return [rule for rule in rules if "src" in rule], [rule for rule in rules if "src" not in rule]
+    marks = [rule for rule in rules if rule["priority"] == numbers.BEFORE_WRITTEN]
+    return marks, [rule for rule in rules if rule not in marks]
 
 
 def _update_link(inside: Netlink, link: LinkInfo) -> None:
@@ -151,13 +186,17 @@ def _detours(routes: Sequence[Entry], index: int, group: int) -> Iterator[Entry]
     """Yield the rules that send these routes' destinations to the peer, if the muted link would get them."""
     destinations = sorted(dict.fromkeys(map(entries.destination, routes)), key=lambda network: -network.prefixlen)
     if any(entries.contains(destination, _IPV4_GROUPS) for destination in destinations):
-        yield _rule(_IPV4_GROUPS, MAIN_TABLE)
+        yield _rule_to(_IPV4_GROUPS, MAIN_TABLE)
     for destination in destinations:
         unless_wider = {"suppress_prefixlen": destination.prefixlen - 1} if destination.prefixlen else {}
-        yield _rule(destination, MAIN_TABLE) | {"suppress_ifgroup": group} | unless_wider
-        yield _rule(destination, FIRST_PEER_TABLE + index)
+        yield _rule_to(destination, MAIN_TABLE) | {"suppress_ifgroup": group} | unless_wider
+        yield _rule_to(destination, FIRST_PEER_TABLE + index)
 
 
-def _rule(destination: Subnet, table: int) -> Entry:
+def _rule_from(source: Subnet, table: int) -> Entry:
+    return entries.lookup(entries.family_of(source), table, protocol=STANDBY) | entries.selector("src", source)
+
+
+def _rule_to(destination: Subnet, table: int) -> Entry:
     rule = entries.lookup(entries.family_of(destination), table, protocol=STANDBY)
     return rule | entries.selector("dst", destination)
