@@ -130,16 +130,14 @@ def test_a_malformed_record_is_empty(body):
     assert PoolAnnotations(body).record == PoolRecord()
 
 
-@pytest.mark.parametrize(
-    ("was_retired", "left_by_0_1_9"),
-    [(False, {}), (False, {RETIRED: "true"}), (True, {})],
-    ids=["served", "retired", "back in use"],
-)
-def test_a_record_is_stale_once_0_1_9_has_had_the_pool_and_stays_so(was_retired, left_by_0_1_9):
-    pool = with_retired(with_record(annotated({}), OF_SERVICES), is_retired=was_retired)
+@pytest.mark.parametrize(("is_retired", "text"), [(True, "true"), (False, "")])
+def test_a_record_repeats_the_retired_annotation_as_0_1_10_requires(is_retired, text):
+    pool = with_retired(with_record(annotated({RETIRED: "true"}), OF_SERVICES), is_retired=is_retired)
+
+    stored = pool["metadata"]["annotations"]
+    assert (stored[RETIRED], json.loads(stored[RECORD])["retired"]) == (text, text)
     assert PoolAnnotations(pool).record == OF_SERVICES
 
-    stale = annotated({RECORD: pool["metadata"]["annotations"][RECORD]} | left_by_0_1_9)
 
-    for body in (stale, with_retired(stale, is_retired=True), with_retired(stale, is_retired=False)):
-        assert PoolAnnotations(body).record == PoolRecord()
+def test_a_record_counts_without_the_retired_annotation():
+    assert PoolAnnotations(annotated({RECORD: json.dumps({"serviceAddresses": SPANS})})).record == OF_SERVICES

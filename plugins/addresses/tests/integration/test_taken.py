@@ -160,7 +160,7 @@ def test_a_prepare_that_a_kill_has_interrupted_keeps_its_drawn_addresses_but_a_l
 def test_a_reservation_counts_as_used_once_another_writer_has_changed_its_holders(world):
     pod = Pod(world, world.agent("a"), pool="stable")
     pod.agent.call("stop")
-    # The controller does this for a dead node. An agent of 0.1.9 does the same, and leaves annotations alone.
+    # The controller does this for a dead node, and leaves annotations alone.
     (stored,) = map(Reservation, world.api.list(RESERVATIONS))
     stored.with_holders(()).write(world.api)
     assert world.agent("a").assign(pod.request).assigned == once_used(pod.lease.assigned)

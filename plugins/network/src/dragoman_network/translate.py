@@ -95,7 +95,6 @@ def translate(body: JsonObject, driver: str, *, may_share: bool = True, entry_li
     least_mtu = [("parentMtu", spec.mtu)] if spec.mtu else []
     # A Network that shares the entry may ask for NICs that this one skips.
     unaddressed = {HOST_ADDRESS: ""} if _entries.skips_addressed_nics(links[0].spec) else {}
-    # The parameters stay the first entry, where controllers of 0.1.9 look for them.
     record = allocated_networks.config_entry(AllocatedNetwork(name=name))
     class_spec = {
         "selectors": generated.selectors(offered, unaddressed, driver, at_least=least_mtu),

@@ -31,7 +31,7 @@ class ClosedNetworks:
         """Return the namespaces that a Network admits now, or None for all. Waits until the fragments are listed."""
         await self._client.is_listed.wait()
         records = [record for record in self._client.access.values() if record.network == network]
-        # After a rollback, the record of an outdated fragment may be stale. The others differ only for a moment.
+        # The records of a Network's fragments differ only for a moment. The one in force decides.
         in_force = [record for record in records if not record.is_kept] or records
         return next((record.access for record in in_force if record.access), None)
 

@@ -100,7 +100,7 @@ class FragmentAnnotations(GeneratedAnnotations):
 
     @property
     def record(self) -> FragmentRecord:
-        """Its record, which is empty if it is missing, stale or malformed."""
+        """Its record, which is empty if it is missing or malformed."""
         return read_record(self.body, FragmentRecord)
 
 
@@ -158,7 +158,7 @@ class PoolAnnotations(GeneratedAnnotations):
 
     @property
     def record(self) -> PoolRecord:
-        """Its record, which is empty if it is missing, stale or malformed."""
+        """Its record, which is empty if it is missing or malformed."""
         return read_record(self.body, PoolRecord)
 
 

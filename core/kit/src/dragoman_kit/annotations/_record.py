@@ -1,20 +1,10 @@
 """An object's record: one JSON annotation for the facts that would make older agents refuse its spec.
 
 A reader ignores unknown fields, and takes a malformed record for an empty one. A writer drops unknown fields, so a
-rollback to a release that has records leaves nothing stale.
+rollback leaves nothing stale.
 
-A controller of 0.1.9 keeps the record without updating it, and may have no reason to write the object for weeks. But it
-removes an empty annotation ``dragoman.dev/retired`` from each object that it serves, as soon as it starts. So a record
-is stored with that annotation, repeats its value, and counts only while the two are equal:
-
-    dragoman.dev/retired  in the record  the last writer                     the record
-    ""                    ""             this release                        counts
-    missing               ""             0.1.9                               is stale
-    "true"                ""             0.1.9, which has retired the pool   is stale
-    "true"                "true"         this release, for a retired pool    counts
-
-0.1.9 does not serve the objects of a Network that it refuses, nor those that were already outdated. Their records stay
-as they were, as they do while no controller runs.
+Release 0.1.10 ignores a record unless its key ``retired`` equals the annotation ``dragoman.dev/retired``, which must
+be present even if it is empty. So a writer stores both.
 """
 
 import functools
@@ -26,7 +16,7 @@ import msgspec
 
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_kit.generated import RETIRED_ANNOTATION, annotated
-from dragoman_kit.json_access import object_at, text_at
+from dragoman_kit.json_access import text_at
 from dragoman_kit.namespace_access import NamespaceAccess
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.fixed import MAX_FAILOVER_SECONDS, FixedItem
@@ -77,8 +67,8 @@ class PoolRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
 
 
 def read_record[R: (FragmentRecord, PoolRecord)](body: JsonObject, record_type: type[R]) -> R:
-    """Return an object's record, or an empty one if it is missing, stale or malformed."""
-    record = _decode(text_at(body, "metadata", "annotations", RECORD_ANNOTATION), _retired(body), record_type)
+    """Return an object's record, or an empty one if it is missing or malformed."""
+    record = _decode(text_at(body, "metadata", "annotations", RECORD_ANNOTATION), record_type)
     assert isinstance(record, record_type)
     return record
 
@@ -91,7 +81,7 @@ def with_record(body: JsonObject, record: FragmentRecord | PoolRecord) -> JsonOb
 
 
 def with_retired(body: JsonObject, *, is_retired: bool) -> JsonObject:
-    """Return a copy of a pool that is retired or in use. Its record stays, unless that was stale."""
+    """Return a copy of a pool that is retired or in use. Its record stays."""
     return _with_fields(annotated(body, RETIRED_ANNOTATION, "true" if is_retired else ""), _fields_of(body))
 
 
@@ -103,7 +93,7 @@ def with_fields_of(body: JsonObject, source: JsonObject) -> JsonObject:
 
 
 def _with_fields(body: JsonObject, fields: JsonObject) -> JsonObject:
-    retired = _retired(body) or ""
+    retired = text_at(body, "metadata", "annotations", RETIRED_ANNOTATION)
     text = json.dumps(fields | {_RETIRED: retired}, separators=(",", ":"), sort_keys=True) if fields else ""
     written = annotated(annotated(body, RETIRED_ANNOTATION, retired), RECORD_ANNOTATION, text)
     if fields:
@@ -111,30 +101,24 @@ def _with_fields(body: JsonObject, fields: JsonObject) -> JsonObject:
     return written
 
 
-def _retired(body: JsonObject) -> str | None:
-    value = object_at(body, "metadata", "annotations").get(RETIRED_ANNOTATION)
-    return value if isinstance(value, str) else None
-
-
 def _fields_of(body: JsonObject) -> JsonObject:
-    return _fields(text_at(body, "metadata", "annotations", RECORD_ANNOTATION), _retired(body))
+    return _fields(text_at(body, "metadata", "annotations", RECORD_ANNOTATION))
 
 
-def _fields(text: str, retired: str | None) -> JsonObject:
-    """Return the fields of a stored record. One that is stale, or no JSON object, has none."""
-    if retired is None:
-        return {}
+def _fields(text: str) -> JsonObject:
+    """Return the fields of a stored record. One that is no JSON object has none."""
     try:
         fields = msgspec.json.decode(text, type=dict[str, Any])
     except msgspec.DecodeError, ValueError, RecursionError:
         return {}
-    return fields if fields.pop(_RETIRED, None) == retired else {}
+    fields.pop(_RETIRED, None)
+    return fields
 
 
 @functools.lru_cache(maxsize=256)  # A pool's status changes far more often than its record.
-def _decode(text: str, retired: str | None, record_type: type[msgspec.Struct]) -> msgspec.Struct:
+def _decode(text: str, record_type: type[msgspec.Struct]) -> msgspec.Struct:
     try:
-        return msgspec.convert(_fields(text, retired), record_type, dec_hook=_decode_addresses)
+        return msgspec.convert(_fields(text), record_type, dec_hook=_decode_addresses)
     except msgspec.ValidationError, DragomanError:  # A field's own class may validate it, as a label selector does.
         return record_type()
 

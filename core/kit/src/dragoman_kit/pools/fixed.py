@@ -194,7 +194,7 @@ def ignored_items(specs: Sequence[FixedSpec]) -> Iterator[tuple[int, str]]:
 
 
 def without_repeated_macs(specs: Sequence[FixedSpec]) -> list[FixedSpec]:
-    """Return the items with the same meaning, in a form that agents of 0.1.9 accept. They refuse a repeated MAC."""
+    """Return the items with the same meaning, in which only the first of two merged items has their MAC."""
     merged = merged_into(specs)
     return [replace(spec, mac=None) if index in merged else spec for index, spec in enumerate(specs)]
 

@@ -85,7 +85,7 @@ def kept_for(pool: Pool, pod: Pod, reservations: Iterable[Reservation]) -> Kept 
 def corrected(cluster: Cluster, reservation: Reservation) -> Reservation | None:
     """Return a copy with the record of its holder, or None if nothing changes. Raises ``DragomanError``.
 
-    An agent of 0.1.9 takes a reservation without writing the record, and so does a standby.
+    A standby takes a reservation without writing the record.
     """
     holders = reservation.holders
     if not holders or LastUse.read(reservation).pod_uid in (holder.pod_uid for holder in holders):

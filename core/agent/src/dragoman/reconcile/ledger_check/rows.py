@@ -162,5 +162,5 @@ class RowCorrector:
 
 
 def _comparable(row: AllocationRow) -> AssignedAddresses | None:
-    """Return a row's addresses without the marks that a claim's status may lag in, or that 0.1.9 leaves out of it."""
+    """Return a row's addresses without the marks that a claim's status may lag in."""
     return once_used(row.addresses) if row.addresses else None
