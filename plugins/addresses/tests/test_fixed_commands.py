@@ -95,6 +95,10 @@ def workload(kind="Deployment", *, container=None, networks=("lan",), **spec):
     return {"apiVersion": "apps/v1", "kind": kind, "metadata": {"name": "hub"}, "spec": {"template": template, **spec}}
 
 
+def rollout(strategy, container=None):
+    return workload("Rollout", container=container, strategy=strategy) | {"apiVersion": "argoproj.io/v1alpha1"}
+
+
 def rolling(**values):
     return {"rollingUpdate": values}
 
@@ -115,6 +119,11 @@ def rolling(**values):
         (51, workload(), ""),
         (53, workload(replicas=4), ""),
         (50, workload("StatefulSet"), ""),
+        (50, rollout({"canary": {}}), ""),
+        (50, rollout({"canary": {}}, NET_ADMIN), "use strategy.canary with only maxSurge: 0"),
+        (50, rollout({"blueGreen": {}}, NET_ADMIN), "use strategy.canary with only maxSurge: 0"),
+        (50, rollout({"canary": {"maxSurge": 0, "trafficRouting": {"istio": {}}}}, NET_ADMIN), "could never finish"),
+        (50, rollout({"canary": {"maxSurge": 0, "maxUnavailable": 1}}, NET_ADMIN), ""),
         (50, workload(container=NET_ADMIN) | {"metadata": {"name": "hub", "namespace": "other"}}, ""),
     ],
 )

@@ -38,6 +38,8 @@ class Container(NamedTuple):
     """In upper case, and without ``CAP_``."""
     resources: tuple[str, ...]
     """The names in its requests and limits whose amount is not zero."""
+    ends_first: bool
+    """Whether it ends before the pod's program starts: it is an init container, and no sidecar."""
 
 
 class PodClaim(NamedTuple):
@@ -94,7 +96,8 @@ class Pod:
     def of(cls, body: JsonObject) -> Pod:
         """Decode a pod."""
         metadata, spec, status = object_at(body, "metadata"), object_at(body, "spec"), object_at(body, "status")
-        containers = (*objects_at(spec, "initContainers"), *objects_at(spec, "containers"))
+        init_containers = (_container(each, is_init=True) for each in objects_at(spec, "initContainers"))
+        containers = (_container(each, is_init=False) for each in objects_at(spec, "containers"))
         return cls(
             namespace=text_at(metadata, "namespace"),
             name=text_at(metadata, "name"),
@@ -106,7 +109,7 @@ class Pod:
             is_terminating=bool(metadata.get("deletionTimestamp")),
             network_status=text_at(metadata, "annotations", _NETWORK_STATUS),
             node=text_at(spec, "nodeName"),
-            containers=tuple(map(_container, containers)),
+            containers=(*init_containers, *containers),
             claims=tuple(map(_pod_claim, objects_at(spec, "resourceClaims"))),
             claim_names=tuple(claim_names(body)),
             phase=text_at(status, "phase"),
@@ -150,7 +153,7 @@ def _owner_reference(body: JsonObject) -> OwnerReference:
     )
 
 
-def _container(body: JsonObject) -> Container:
+def _container(body: JsonObject, *, is_init: bool) -> Container:
     security = object_at(body, "securityContext")
     added = list_at(security, "capabilities", "add")
     amounts = (*object_at(body, "resources", "requests").items(), *object_at(body, "resources", "limits").items())
@@ -159,6 +162,7 @@ def _container(body: JsonObject) -> Container:
         is_privileged=bool(security.get("privileged")),
         added_capabilities=tuple(str(name).upper().removeprefix("CAP_") for name in added),
         resources=tuple(str(name) for name, amount in amounts if str(amount) != "0"),
+        ends_first=is_init and body.get("restartPolicy") != "Always",
     )
 
 

@@ -27,7 +27,6 @@ from dragoman_addresses.pool._reservations import (
     Reservation,
 )
 from dragoman_addresses.pool._standby_rules import IPVLAN_ON_SAME_NODE
-from dragoman_addresses.pool._workloads import deployment_of
 from dragoman_addresses.pool.blocks import ADDRESS_BLOCKS, network_of, whole_segments
 from dragoman_addresses.spec import Pool, valid_pool
 from dragoman_hookspecs import ExplainSubject, JsonObject, ObjectReader
@@ -164,11 +163,10 @@ def _waits(request: ExplainSubject, pod: Pod, parameters: JsonObject, pool: Pool
 def _of_fixed(request: ExplainSubject, pod: Pod, pool: Pool, slots: Sequence[Slot]) -> Wait | None:
     obstacle = _obstacle(request, pod, pool, slots[0]) if len(slots) == 1 else ""
     wait = diagnosis(request, pod).of_fixed(pool, slots, obstacle)
-    if wait is None or wait.state < WaitState.IN_USE:
+    if wait is None or (wait.state < WaitState.IN_USE and wait.state is not WaitState.TERMINATING):
         return wait
     item = _fixed.item_of(pool, pod)
-    is_update = wait.state is WaitState.OLD_POD and deployment_of(pod)
-    if item and item.allows_standby and not obstacle and (item.fails_over or is_update):
+    if item and item.allows_standby and not obstacle and (item.fails_over or wait.is_of_update):
         return None  # It waits for something else, or its node says why it cannot stand by.
     return wait
 

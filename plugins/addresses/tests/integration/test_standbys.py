@@ -118,16 +118,41 @@ def test_one_watch_serves_all_standbys_of_a_pool(world):
     assert cluster.count("watch", f"{RESERVATIONS}?fieldSelector") == 1
 
 
+def terminate(world, name):
+    body = world.api.get(f"{PODS}/{name}")
+    world.api.update(f"{PODS}/{name}", body | {"metadata": body["metadata"] | {"finalizers": ["example.com/keep"]}})
+    world.api.delete(f"{PODS}/{name}")
+
+
+def test_a_pod_stands_by_behind_a_terminating_pod_of_another_version(world):
+    create(world, item(50))
+    Pod(world, world.agent("a"), "old", "a", "aaa")
+    terminate(world, "old")
+    assert Pod(world, world.agent("b"), "new", "b", "bbb").lease.assigned.role is STANDBY
+
+
+def test_a_holder_without_failover_gets_a_role_for_one_move_and_the_successor_keeps_no_mark(world):
+    create(world, item(50))
+    woken = []
+    old = Pod(world, world.agent("a", role_changed=woken.append), "old", "a", "aaa")
+    new = Pod(world, world.agent("b"), "new", "b", "bbb")
+    assert (old.wanted(None), woken) == (None, [])
+
+    _failover.with_successor(reservation(world), new.request.pod_uid).write(world.api)
+    until(lambda: old.lease.id in woken and old.wanted(None) is STANDBY, "the holder is to be muted")
+    until(lambda: old.wanted() and new.wanted() in TAKEN, "the address moves")
+    until(lambda: new.wanted(ACTIVE) is AddressRole.PERMANENT, "the new holder needs no role")
+    assert _failover.read(reservation(world)) is None
+
+
 @pytest.mark.parametrize(
-    ("revision", "deployment", "is_terminating"), [("aaa", "hub", False), ("bbb", "other", False), ("bbb", "hub", True)]
+    ("revision", "deployment", "is_terminating"), [("aaa", "hub", False), ("bbb", "other", False), ("aaa", "hub", True)]
 )
 def test_any_pod_but_that_of_a_rolling_update_waits(world, revision, deployment, is_terminating):
     create(world, item(50))
     Pod(world, world.agent("a"), "old", "a", "aaa")
     if is_terminating:
-        body = world.api.get(f"{PODS}/old")
-        world.api.update(f"{PODS}/old", body | {"metadata": body["metadata"] | {"finalizers": ["example.com/keep"]}})
-        world.api.delete(f"{PODS}/old")
+        terminate(world, "old")
     with pytest.raises(DeviceError, match=r"in use by pod shop/old on node a") as error:
         world.agent("b").assign(request_of(world, "new", "b", revision, deployment))
     assert "stand by" not in str(error.value)

@@ -130,7 +130,7 @@ def deployment(of_pod, replicas, strategy):
     [
         (2, "Recreate", "all replicas have the MAC"),
         (2, "RollingUpdate", "all replicas have the MAC"),
-        (1, "RollingUpdate", "strategy Recreate"),
+        (1, "RollingUpdate", "type to Recreate"),
         (1, "Recreate", ""),
     ],
 )

@@ -19,7 +19,7 @@ from dragoman_kit.json_access import list_at, object_at, text_at
 from dragoman_kit.pools.fixed import FixedItem, first_match, ignored_items
 
 _SOURCES: Final = rf"""kind["']?\s*:\s*["']?({"|".join(kind.kind for kind in KINDS)})\b"""
-_LONG_RUNNING: Final = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet")
+_LONG_RUNNING: Final = ("Deployment", "Rollout", "StatefulSet", "DaemonSet", "ReplicaSet")
 """The kinds whose pods do not end by themselves, so that a pod which waits for an address waits for ever."""
 
 
@@ -49,8 +49,8 @@ class _Use(NamedTuple):
 
     @property
     def rolls(self) -> bool:
-        """Whether it is a Deployment whose new pods start beside the old ones."""
-        return self.workload["kind"] == "Deployment" and not self.recreates
+        """Whether it is a Deployment or an Argo Rollout whose new pods start beside the old ones."""
+        return self.template.is_of_rollout or (self.workload["kind"] == "Deployment" and not self.recreates)
 
     @property
     def will_stand_by(self) -> bool:

@@ -21,6 +21,7 @@ from dragoman_kit.wording import some
 _JOB_LABELS: Final = (*JOB_NAME_LABELS, "batch.kubernetes.io/job-completion-index")
 _ADDED_LABELS: Final = {
     "Deployment": ("pod-template-hash",),
+    "Rollout": ("rollouts-pod-template-hash",),
     "StatefulSet": ("statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index", "controller-revision-hash"),
     "DaemonSet": ("controller-revision-hash", "pod-template-generation"),
     "Job": _JOB_LABELS,

@@ -23,7 +23,7 @@ from typing import Final, NamedTuple, Protocol
 
 from dragoman_addresses._pod import Pod
 from dragoman_addresses.claims import Usage
-from dragoman_addresses.pool import _fixed, _standby_rules, _workloads
+from dragoman_addresses.pool import _fixed, _jobs, _standby_rules, _workloads
 from dragoman_addresses.pool._reservations import FIXED, Holder, Reservation, owner_of_block
 from dragoman_addresses.pool.blocks import HOLDER_LABEL
 from dragoman_addresses.settings import ControllerSettings
@@ -90,6 +90,8 @@ class Wait(NamedTuple):
     advice: str
     holder: str = ""
     """What the text calls the pod that has the address."""
+    is_of_update: bool = False
+    """Whether that pod is of another version of the same Deployment, so that this one stands by if it can."""
 
     def __str__(self) -> str:
         return f"{self.text}; {self.advice}"
@@ -122,8 +124,9 @@ class Diagnosis:
     def of_fixed(self, pool: Pool, slots: Sequence[Slot], obstacle: str = "") -> Wait | None:
         """Return why the pod gets none of its slots. ``obstacle`` is why it cannot stand by, if that is known."""
         waits = []
-        for slot, reservation in self._view.of_slots(pool, self._pod.namespace, slots).items():
-            holdings = self._of_slot(pool, slot, reservation)
+        stored = self._view.of_slots(pool, self._pod.namespace, slots)
+        for slot in _jobs.open_slots(pool, self._pod, slots, stored.values()):
+            holdings = self._of_slot(pool, slot, stored[slot])
             if (wait := _most_serious(self._wait(holding, pool, slot) for holding in holdings)) is None:
                 return None
             waits.append(wait)
@@ -140,8 +143,8 @@ class Diagnosis:
         if obstacle and (has_failover or first.state is WaitState.OLD_POD):
             return first._replace(text=f"{first.text}; it cannot stand by, because {obstacle}")
 
-        could_stand_by = item and item.allows_standby and not (obstacle or _workloads.is_of_job(self._pod))
-        stands_by_anyway = has_failover or (first.state is WaitState.OLD_POD and _workloads.deployment_of(self._pod))
+        could_stand_by = item and item.allows_standby and not obstacle
+        stands_by_anyway = has_failover or first.is_of_update
         if could_stand_by and pool.of_network and not stands_by_anyway:
             return first._replace(advice=f"{first.advice}; with failoverSeconds in its item, it would stand by")
         return first
@@ -237,15 +240,16 @@ class Diagnosis:
             return Wait(WaitState.NOT_RELEASED, what, text, f"{advice} with: dragoman status {holding.node}", name)
 
         text = f"{what} is in use by {name}"
+        is_of_update = pod.namespace == self._pod.namespace and _workloads.is_replaced_by(pod, self._pod)
         if pod.is_terminating:
             advice = "this pod starts once that pod has ended"
-            return Wait(WaitState.TERMINATING, what, f"{text}, which is terminating", advice, name)
+            return Wait(WaitState.TERMINATING, what, f"{text}, which is terminating", advice, name, is_of_update)
         if pool and slot and not self._is_entitled(holding, pod, pool, slot):
             text += f", which is no longer entitled to it in {pool.object_title}"
             return Wait(WaitState.NOT_ENTITLED, what, text, self._how_to_recreate(holding), name)
         if _workloads.is_old_pod(pod, self._pod):
             text += ", the old pod, which ends only once this one is ready, so the update cannot finish"
-            return Wait(WaitState.OLD_POD, what, text, _workloads.end_old_pod_first(self._pod), name)
+            return Wait(WaitState.OLD_POD, what, text, _workloads.end_old_pod_first(self._pod), name, is_of_update)
         return Wait(WaitState.IN_USE, what, text, _how_to_run_both(pool, slot), name)
 
     def _node_wait(self, holding: _Holding) -> Wait | None:

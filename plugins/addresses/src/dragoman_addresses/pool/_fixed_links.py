@@ -80,9 +80,12 @@ class FixedLinks:
                 own_slot = slot
                 break
 
-        if own_slot is None and (kept := self._kept(pool, pod, stored)):
-            self._report(request, pool, kept)
-            return None
+        if own_slot is None:
+            recorded = self._with_last_uses(pool, pod, stored)
+            if kept := _jobs.kept_for(pool, pod, recorded):
+                self._report(request, pool, kept)
+                return None
+            slots = _jobs.open_slots(pool, pod, slots, recorded)
         if slots[0].mac and not (request.takes_mac or request.was_prepared):
             raise DeviceError(
                 f"{pool.object_title} fixes the MAC {slots[0].mac} for this pod, but its link cannot have a "
@@ -92,7 +95,9 @@ class FixedLinks:
         # A reservation that has its addresses need not wait for another pod's block. Chance keeps new pods apart.
         free = [slot for slot in slots if not stored[slot].holders]
         ready = [slot for slot in free if stored[slot].addresses]
-        slot = own_slot or secrets.choice(ready or free or slots[:1])
+        # A workload that moved through the whole list would keep all of it from Jobs.
+        familiar = [slot for slot in ready if _jobs.was_last_used_by(stored[slot], pod)]
+        slot = own_slot or secrets.choice(familiar or ready or free or slots[:1])
 
         others = list(self._other_links(request, pod, pool))
         # The target of a migration shares the addresses that its source holds.
@@ -106,11 +111,11 @@ class FixedLinks:
             is_only_fixed_link=not others,
         )
 
-    def _kept(self, pool: Pool, pod: Pod, stored: dict[Slot, Reservation]) -> _jobs.Kept | None:
+    def _with_last_uses(self, pool: Pool, pod: Pod, stored: dict[Slot, Reservation]) -> list[Reservation]:
+        """Return the reservations with the records of their present holders, if addresses can be kept from the pod."""
         if not _jobs.may_use_ranges(pool, pod):
-            return None
-        up_to_date = (_jobs.corrected(self.cluster, reservation) or reservation for reservation in stored.values())
-        return _jobs.kept_for(pool, pod, up_to_date)
+            return []
+        return [_jobs.corrected(self.cluster, reservation) or reservation for reservation in stored.values()]
 
     def _report(self, request: AssignAddresses, pool: Pool, kept: _jobs.Kept) -> None:
         """Write an event on a pod that does not get the address which its labels ask for."""
@@ -164,9 +169,10 @@ class FixedLinks:
     def _needs_slot(self, pod: Pod, link: _OtherLink) -> bool:
         """Return whether a link is going to take a slot. Raises ``AddressUnavailable`` if other pods have them all."""
         stored = _fixed.read_reservations(self.cluster, self.driver, link.pool, pod.namespace, link.slots)
-        if self._kept(link.pool, pod, stored):
+        slots = _jobs.open_slots(link.pool, pod, link.slots, self._with_last_uses(link.pool, pod, stored))
+        if not slots:
             return False
-        for reservation in stored.values():
+        for reservation in (stored[slot] for slot in slots):
             holders = reservation.holders
             if not holders or any(each.pod_uid == pod.uid or each.lease == link.lease for each in holders):
                 return True

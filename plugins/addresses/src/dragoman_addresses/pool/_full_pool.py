@@ -1,6 +1,7 @@
-"""Counts what fills an exhausted pool, for the event of the pod that waits.
+"""Finds an address for an operator's replica in an exhausted pool, and counts what fills the pool for any other pod.
 
-Whoever may read that event need not be allowed to see other namespaces. So it has numbers and pools, but no pod.
+The count is for the event of the pod that waits. Whoever may read that need not be allowed to see other namespaces.
+So it has numbers and pools, but no pod.
 """
 
 import threading
@@ -9,7 +10,8 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 from dragoman_addresses import _shared_wires
-from dragoman_addresses.pool._reservations import list_reservations, owner_of_block, read_reservation
+from dragoman_addresses.pool._pods import find_pod
+from dragoman_addresses.pool._reservations import Reservation, list_reservations, owner_of_block, read_reservation
 from dragoman_addresses.pool._waiting import Exhausted
 from dragoman_addresses.pool.blocks import NodeBlocks, network_of
 from dragoman_addresses.spec import Pool
@@ -20,6 +22,30 @@ _REUSE_SECONDS = 5.0
 """How long a count is reused. A count reads all blocks of the pool, and many claims may give up at once."""
 _RESERVATIONS_READ = 3
 """How many reservations of other pools are read to name those pools."""
+
+
+def free_from_own_set(cluster: Cluster, own: Reservation, error: Exhausted) -> bool:
+    """Free an address that the set of ``own`` keeps for a pod that is gone. Returns whether there was one.
+
+    An operator may replace ``db-1`` by ``db-3``, and never create ``db-1`` again. Raises ``DragomanError``.
+    """
+    fields = {"spec.pool": own.pool, "spec.namespace": own.namespace, "spec.owner.name": own.owner.name}
+    of_set = [each for each in list_reservations(cluster, fields) if each.owner.kind == own.owner.kind]
+    for other in sorted(of_set, key=lambda each: each.owner.ordinal or 0):
+        address = next((kept for kept in other.addresses if kept in error.candidates), None)
+        # The pod of a restored reservation may be about to be restored too.
+        if address is None or other.holders or other.is_restored:
+            continue
+        if find_pod(cluster, other.namespace, other.owner.instance):
+            continue
+
+        # The write fails if a pod has taken the reservation meanwhile, so the list has no block of that pod's.
+        blocks = other.read_blocks(cluster)
+        if other.with_addresses(tuple(kept for kept in other.addresses if kept != address)).write(cluster):
+            for block in [each for each in blocks.blocks.values() if each.network.start == address]:
+                blocks.give_back(block)
+            return True
+    return False
 
 
 class _Count(NamedTuple):

@@ -59,6 +59,8 @@ class Identity(NamedTuple):
     """The fixed addresses that the reservation is for."""
     is_only_fixed_link: bool = True
     """False if another pool has fixed addresses for the same pod."""
+    is_of_operator: bool = False
+    """Whether the owner is the replica of an operator, whose ordinals may never return."""
 
 
 class _Device(NamedTuple):
@@ -102,7 +104,11 @@ def identify(cluster: Cluster, pods: StartingPods, request: AssignAddresses, dri
         # Another link may have the reservation that was created for this name.
         names = itertools.chain([own.name], (f"{own.name}+{number}" for number in itertools.count(1)))
         device = next(name for name in names if all(other.device != name for other in stored))
-    return Identity(blank_reservation(driver, pool, namespace, replica, device), last_use=_matching.last_use(pod, own))
+    return Identity(
+        blank_reservation(driver, pool, namespace, replica, device),
+        last_use=_matching.last_use(pod, own),
+        is_of_operator=pod.replica is not None and pod.replica.is_of_operator,
+    )
 
 
 def _runs_beside(cluster: Cluster, reservations: Iterable[Reservation], pod_uid: str) -> bool:

@@ -2,13 +2,13 @@
 
 A chart often gives its backup Job the labels of its Deployment. That Job would wait for the address, and take it when
 the Deployment's pod is replaced. So a reservation records the workload of its last holder, with the pod's labels.
-While those match the item, such pods use the ranges. A Job that holds the reservation records no workload, so a
-CronJob that alone matches an item gets the address each time.
+While those match the item, such pods take another of its addresses, or use the ranges if all are kept. A Job that holds
+the reservation records no workload, so a CronJob that alone matches an item gets the address each time.
 
 The controller removes the record once the workload has had no pod for the retention time (``_fixed_uses``).
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 import msgspec
@@ -69,17 +69,33 @@ def may_use_ranges(pool: Pool, pod: Pod) -> bool:
 
 def kept_for(pool: Pool, pod: Pod, reservations: Iterable[Reservation]) -> Kept | None:
     """Return why the pod would use the ranges if it started now. ``reservations`` may include those of other items."""
+    kept = list(_kept(pool, pod, reservations))
+    return kept[0] if kept and len(kept) == len(_fixed.slots_of(pool, pod)) else None
+
+
+def open_slots(pool: Pool, pod: Pod, slots: Sequence[Slot], reservations: Iterable[Reservation]) -> list[Slot]:
+    """Return those of a pod's slots that are not kept from it."""
+    kept = {each.slot for each in _kept(pool, pod, reservations)}
+    return [slot for slot in slots if slot not in kept]
+
+
+def was_last_used_by(reservation: Reservation, pod: Pod) -> bool:
+    """Return whether a pod of the same workload had the reservation last."""
+    workload = workload_of(pod)
+    return workload is not None and LastUse.read(reservation).workload == workload
+
+
+def _kept(pool: Pool, pod: Pod, reservations: Iterable[Reservation]) -> Iterator[Kept]:
     item = _fixed.item_of(pool, pod)
     if item is None or not may_use_ranges(pool, pod):
-        return None
+        return
 
     for slot, reservation in _fixed.select(reservations, pool, item.spec.namespace, item.slots):
         use = LastUse.read(reservation)
         if use.workload:
             stateful_set = use.workload.name if use.workload.kind == "StatefulSet" else None
             if first_match(pool.fixed, reservation.namespace, use.labels, stateful_set) is item:
-                return Kept(slot, use.workload)
-    return None
+                yield Kept(slot, use.workload)
 
 
 def corrected(cluster: Cluster, reservation: Reservation) -> Reservation | None:

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from http import HTTPStatus
 
-from dragoman_addresses.pool import _failover, _first_use
+from dragoman_addresses.pool import _failover, _first_use, _full_pool
 from dragoman_addresses.pool._choices import Choices, addresses_in_use, store_addresses
 from dragoman_addresses.pool._identity import Identity
 from dragoman_addresses.pool._ip_pools import IpPoolReader
@@ -26,7 +26,7 @@ from dragoman_addresses.pool._reservations import (
     Reservation,
     read_reservation,
 )
-from dragoman_addresses.pool._waiting import AddressHeld, AddressUnavailable
+from dragoman_addresses.pool._waiting import AddressHeld, AddressUnavailable, Exhausted
 from dragoman_addresses.pool._whereabouts import KEPT, Whereabouts
 from dragoman_addresses.pool.blocks import HOLDER_LABEL, holder_label
 from dragoman_addresses.spec import Pool, drawn_of
@@ -113,7 +113,7 @@ class StableAddresses:
         # A second holder is the target of a migration, which must get exactly the addresses that the source has.
         shared = len(reservation.holders) > 1
         if not shared:
-            reservation = self._choose(reservation, request, pool, choices)
+            reservation = self._choose_or_reclaim(reservation, request, identity, pool, choices)
         assigned = pool.configuration(addresses_in_use(reservation, pool) if shared else reservation.addresses)
         if first_use := _first_use.read(reservation):
             drawn = drawn_of(assigned, set(first_use.drawn_families).difference(choices.requested))
@@ -172,6 +172,18 @@ class StableAddresses:
                 f"AddressReservation {reservation.name} is being changed or deleted; the kubelet will retry"
             )
         return held
+
+    def _choose_or_reclaim(
+        self, reservation: Reservation, request: AssignAddresses, identity: Identity, pool: Pool, choices: Choices
+    ) -> Reservation:
+        """Like ``_choose``. In a full pool, an operator's replica may free one address of each IP family first."""
+        for _ in pool.usable:
+            try:
+                return self._choose(reservation, request, pool, choices)
+            except Exhausted as error:
+                if not (identity.is_of_operator and _full_pool.free_from_own_set(self._cluster, reservation, error)):
+                    raise
+        return self._choose(reservation, request, pool, choices)
 
     def _choose(self, reservation: Reservation, request: AssignAddresses, pool: Pool, choices: Choices) -> Reservation:
         """Choose and store the addresses of a reservation that has no other holder.

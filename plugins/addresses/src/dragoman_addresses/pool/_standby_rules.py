@@ -1,6 +1,7 @@
 """The reasons why a pod cannot stand by for a fixed address, for the agent and for the commands that predict it."""
 
 from dragoman_addresses._pod import Pod
+from dragoman_addresses.pool._workloads import is_of_job
 from dragoman_kit.pools.fixed import Slot
 
 SEVERAL_LINKS = "it has fixed addresses on several links"
@@ -12,8 +13,11 @@ def pod_obstacle(pod: Pod, slot: Slot) -> str:
     """Return why a pod cannot stand by for a slot, as far as its spec shows, or ""."""
     if slot.mac:
         return "its item of fixed has mac"
+    if is_of_job(pod):  # It would do its work on a muted link, and end.
+        return "it belongs to a Job"
 
-    for container in pod.containers:
+    # A service mesh injects an init container with NET_ADMIN, which only sets up its own rules.
+    for container in (each for each in pod.containers if not each.ends_first):
         if container.is_privileged:
             return f"its container {container.name} is privileged, and so could unmute its link"
         if not _UNMUTING_CAPABILITIES.isdisjoint(container.added_capabilities):

@@ -5,8 +5,12 @@ import re
 import msgspec
 
 from dragoman_addresses._pod import Pod
+from dragoman_kit.json_access import text_at
+lazy from dragoman_kit.commands.workloads import ROLLOUT_ENDS_OLD_POD_FIRST
 
 JOB_NAME_LABELS = frozenset(("job-name", "batch.kubernetes.io/job-name"))
+_HASH_LABELS = {"Deployment": "pod-template-hash", "Rollout": "rollouts-pod-template-hash"}
+"""The kinds that have a ReplicaSet for each version, with the label of its hash. Rollout is Argo's."""
 _GENERATED_NAME = re.compile("(.+)-[^-aeiou]{5}")
 """The name that a controller generates for a pod. Its end has no vowel, unlike ``-debug``."""
 
@@ -27,15 +31,15 @@ def workload_of(pod: Pod) -> Workload | None:
         return Workload("StatefulSet", pod.replica.set_name)
 
     for owner in pod.owners:
-        if owner.kind == "ReplicaSet" and (deployment := _deployment_name(pod, owner.name)):
-            return Workload("Deployment", deployment)
+        if owner.kind == "ReplicaSet" and (deployment := _owner_of_replica_set(pod, owner.name)):
+            return deployment
         if owner.kind in ("ReplicaSet", "DaemonSet"):
             return Workload(owner.kind, owner.name)
 
     # A restore drops the owner references, but keeps the pod's name and labels.
     if not pod.owners and (generated := _GENERATED_NAME.fullmatch(pod.name)):
-        if deployment := _deployment_name(pod, generated[1]):
-            return Workload("Deployment", deployment)
+        if deployment := _owner_of_replica_set(pod, generated[1]):
+            return deployment
         if "pod-template-generation" in pod.labels:
             return Workload("DaemonSet", generated[1])
     return None
@@ -46,21 +50,23 @@ def is_of_job(pod: Pod) -> bool:
     return bool(pod.owner_name("Job"))
 
 
-def deployment_of(pod: Pod) -> str:
-    """Return the name of the Deployment whose ReplicaSet owns the pod, or ""."""
-    return _deployment_name(pod, pod.owner_name("ReplicaSet"))
+def deployment_of(pod: Pod) -> Workload | None:
+    """Return the Deployment or Argo Rollout whose ReplicaSet owns the pod."""
+    return _owner_of_replica_set(pod, pod.owner_name("ReplicaSet"))
 
 
 def is_replaced_by(old: Pod, pod: Pod) -> bool:
-    """Return whether a Deployment's rolling update may keep ``old`` until ``pod`` is ready."""
+    """Return whether the two pods are of different versions of one Deployment or Rollout. ``old`` may be terminating.
+
+    The strategy does not matter, because ``Recreate`` creates no pod until the old version's are gone.
+    """
     deployment = deployment_of(pod)
-    if not deployment or old.is_terminating:
-        return False
-    return deployment_of(old) == deployment and old.template_hash != pod.template_hash
+    is_other_version = old.owner_name("ReplicaSet") != pod.owner_name("ReplicaSet")
+    return deployment is not None and deployment_of(old) == deployment and is_other_version
 
 
 def is_old_pod(old: Pod, pod: Pod) -> bool:
-    """Return whether ``pod`` is to replace ``old``, which is not ending yet, in a Deployment or a DaemonSet."""
+    """Return whether ``pod`` is to replace ``old``, which is not ending yet, in an update of their workload."""
     if old.namespace != pod.namespace or old.is_terminating:
         return False
     # A DaemonSet has two pods on one node only during an update with maxSurge.
@@ -74,11 +80,15 @@ def end_old_pod_first(pod: Pod) -> str:
     workload = workload_of(pod) or "its workload"
     if pod.owner_name("DaemonSet"):
         return f"set maxSurge to 0 and maxUnavailable to 1 in {workload}"
+    if isinstance(workload, Workload) and workload.kind == "Rollout":
+        return f"{ROLLOUT_ENDS_OLD_POD_FIRST} in {workload}"
     return f"set strategy: Recreate (spec.strategy.type, without rollingUpdate) in {workload}"
 
 
-def _deployment_name(pod: Pod, replica_set: str) -> str:
-    """Return ``web`` for the ReplicaSet ``web-5d4f`` if that is the pod's template hash, and otherwise ""."""
-    suffix = f"-{pod.template_hash}"
-    is_of_deployment = pod.template_hash and replica_set.endswith(suffix)
-    return replica_set.removesuffix(suffix) if is_of_deployment else ""
+def _owner_of_replica_set(pod: Pod, replica_set: str) -> Workload | None:
+    """Return the Deployment ``web`` for the ReplicaSet ``web-5d4f``, if that is the pod's template hash."""
+    for kind, label in _HASH_LABELS.items():
+        template_hash = text_at(pod.labels, label)
+        if template_hash and replica_set.endswith(f"-{template_hash}"):
+            return Workload(kind, replica_set.removesuffix(f"-{template_hash}"))
+    return None

@@ -278,7 +278,7 @@ def _fixed_macs(keys: Mapping[str, Key], claims: Mapping[Key, Claim], template: 
                 yield ConfigWarning("resourceClaims", f"{text}; to give each its own, remove the parameter mac")
             # A workload that *surges* starts a new pod before it stops the old one, and both may be on one node.
             elif template.surges and reaches - {"pod"}:
-                advice = "set maxSurge to 0 and maxUnavailable to 1, or give a Deployment the strategy Recreate"
+                advice = template.end_old_pod_first
                 text = f"during a rolling update, the old and the new pod both have the MAC {mac} of claim {name}"
                 yield ConfigWarning("resourceClaims", f"{text}; {advice}")
 

@@ -55,6 +55,8 @@ def _owners(metadata: JsonObject) -> Iterator[tuple[str, str]]:
                 match kind, metadata:
                     case "ReplicaSet", {"labels": {"pod-template-hash": str(suffix)}}:
                         yield "Deployment", name.removesuffix(f"-{suffix}")
+                    case "ReplicaSet", {"labels": {"rollouts-pod-template-hash": str(suffix)}}:
+                        yield "Rollout", name.removesuffix(f"-{suffix}")
                     case "Job", {"labels": {"training.kubeflow.org/job-name": str(job)}} if name == f"{job}-launcher":
                         yield "MPIJob", job
                     case "Job", _ if scheduled := re.fullmatch(r"(.+)-\d{8,}", name):

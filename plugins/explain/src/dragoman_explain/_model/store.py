@@ -26,7 +26,7 @@ WORKLOADS: Final = {
 }
 """Kubernetes' own kinds that stand for their pods, with their API versions."""
 _KUBEFLOW_JOBS: Final = ("PyTorchJob", "TFJob", "MPIJob", "XGBoostJob", "PaddleJob", "JAXJob", "MXJob")
-CUSTOM_WORKLOADS: Final = ("JobSet", "LeaderWorkerSet", "RayCluster", *_KUBEFLOW_JOBS)
+CUSTOM_WORKLOADS: Final = ("JobSet", "LeaderWorkerSet", "RayCluster", "Rollout", *_KUBEFLOW_JOBS)
 """These are known only from their pods, so their API versions do not matter."""
 ALL_WORKLOADS: Final = (*WORKLOADS, *CUSTOM_WORKLOADS)
 NAMESPACED: Final = frozenset({"ResourceClaim", "ResourceClaimTemplate", "Pod", "Event", *ALL_WORKLOADS})

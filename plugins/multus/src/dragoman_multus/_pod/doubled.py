@@ -31,6 +31,7 @@ _CLASS: Final = re.compile(r'"deviceClassName": "([^"]+)"')
 """Finds the classes that a claim names, in the claim's JSON text."""
 _ATTRIBUTE_DOMAIN: Final = re.compile(r"attributes\[[^]]*\]")
 """``attributes["domain"]`` in a CEL selector. Any driver's devices may have attributes of another driver's domain."""
+_ADVICE_FOR_ANY_KIND: Final = "set maxSurge to 0 and maxUnavailable to 1, or give a Deployment the strategy Recreate"
 
 
 def shared_mac(template: PodTemplate, attachment: Attachment, network: Network | None) -> str:
@@ -40,17 +41,15 @@ def shared_mac(template: PodTemplate, attachment: Attachment, network: Network |
     mac = _mac(attachment, network)
     if mac and template.has_replicas and not is_alone:
         return f"all replicas have the MAC {mac} on {attachment.network.name}; to give each its own, remove it"
-    return fixed_mac(attachment, network) if template.surges else ""
+    return fixed_mac(attachment, network, template.end_old_pod_first) if template.surges else ""
 
 
-def fixed_mac(attachment: Attachment, network: Network | None) -> str:
+def fixed_mac(attachment: Attachment, network: Network | None, advice: str = _ADVICE_FOR_ANY_KIND) -> str:
     """Return the warning for a workload that starts a new pod before it stops the old one, or ""."""
     if not (mac := _mac(attachment, network)):
         return ""
-    return (
-        f"during a rolling update, the old and the new pod both have the MAC {mac} on {attachment.network.name}; "
-        "set maxSurge to 0 and maxUnavailable to 1, or give a Deployment the strategy Recreate"
-    )
+    text = f"during a rolling update, the old and the new pod both have the MAC {mac} on {attachment.network.name}"
+    return f"{text}; {advice}"
 
 
 def _mac(attachment: Attachment, network: Network | None) -> str | None:
