@@ -296,7 +296,8 @@ class Workload:
             if network == rules.MULTUS:
                 yield multus.definition(network, traffic.DEFINITION)
             else:
-                yield address_pool(network, next(_TWICE.subnets(new_prefix=28)), network=network)
+                # These networks have the same addresses, and only pretend to be on different wires.
+                yield address_pool(network, next(_TWICE.subnets(new_prefix=28)), network=network, detectConflicts=False)
         hosts = rules.STATIC.hosts()
         for slot in self._slots:
             for link, need in _claimed(slot.shape).items():

@@ -26,7 +26,8 @@ LIMIT_REMOVED = {
 async def test_a_range_in_two_address_spaces_is_a_note_until_two_pods_have_one_address(make_harness, tmp_path):
     harness = await make_harness(api=ApiServer(extra=EXTRA_KINDS))
     ipams = {"blue": IPAM, "green": WHEREABOUTS}
-    networks = [definition(name, LAN | {"ipam": ipam}, annotations={"own": "private"}) for name, ipam in ipams.items()]
+    annotations = {"own": "private", "multus.dragoman.dev/detect-conflicts": "false"}
+    networks = [definition(name, LAN | {"ipam": ipam}, annotations=annotations) for name, ipam in ipams.items()]
     networks.append(definition("far", LAN, annotations={SELECTOR: "zone=far"}))
     harness.apply(*networks, definition("overlay", {"type": "ovn-k8s-cni-overlay", "password": "private"}))
     await harness.start()

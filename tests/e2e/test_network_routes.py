@@ -171,7 +171,9 @@ async def test_the_routes_to_other_groups_give_way_to_every_other_link(make_harn
     assert (hop(harness, "app", "10.9.0.7"), hop(harness, "app", "10.8.0.7")) == (("later", None), ("eth0", None))
 
 
-async def test_a_hand_written_pool_routes_only_as_it_is_written(make_harness, machine):
+async def test_a_hand_written_pool_keeps_multicast_on_the_link_and_routes_no_group_without_a_gateway(
+    make_harness, machine
+):
     harness = await start(make_harness, machine, {})
     ranges = [
         {"cidr": "10.1.0.0/24", "gateway": "10.1.0.1", "group": ["a"]},
@@ -183,7 +185,7 @@ async def test_a_hand_written_pool_routes_only_as_it_is_written(make_harness, ma
     harness.start_pod("app", {"podIfName": "net1", "addressFrom": {"pool": "racks"}})
     await harness.running("app")
     routes = harness.pod_links("app")["net1"].routes
-    assert "224.0.0.0/4 via 10.1.0.1" in routes
+    assert "224.0.0.0/4" in routes
     assert not [route for route in routes if route.startswith("2001:db8:2:")]
 
 

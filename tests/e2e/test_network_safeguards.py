@@ -1,4 +1,4 @@
-"""A Network on a wire with other machines: its probe for taken addresses, and routers' advertised default routes."""
+"""A link on a wire with other machines: its probe for taken addresses, and routers' advertised default routes."""
 
 import contextlib
 import json
@@ -283,21 +283,63 @@ async def test_waiting_pods_follow_a_corrected_and_a_removed_fixed_item(make_har
 
 
 @pytest.mark.variation
-async def test_only_networks_probe_and_only_until_that_is_turned_off(make_harness, machine):
+async def test_the_probe_can_be_turned_off_in_the_parameters_or_in_the_pool(make_harness, machine):
     lan = await start_lan(make_harness, machine)
     take(lan, 1)
     lan.on_machine("address add 198.51.100.1/24 dev eth0", "address add 203.0.113.1/24 dev eth0")
     lan.network("lan", first(1) | {"parameters": {"detectConflicts": False}})
     of_pool = {"ranges": ["198.51.100.0/24"], "exclude": ["198.51.100.2-198.51.100.254"]}
     lan.network("other", LAN | of_pool | {"addressPool": {"detectConflicts": "no"}})
-    section = {"macvlan": {"ifaces": [{"name": "own", "parentIfName": "data0"}]}}
-    lan.harness.reload(deviceManagerConfigs=lan.harness.settings()["deviceManagerConfigs"] | section)
-    own_class = objects.device_class("own", f'device.attributes["{objects.DRIVER}"].?entry.orValue("") == "own"')
-    lan.harness.apply(own_class, address_pool("own", {"cidr": "203.0.113.0/24", "end": "203.0.113.1"}))
+    add_own_class(lan)
+    lan.harness.apply(address_pool("own", {"cidr": "203.0.113.0/24", "end": "203.0.113.1"}))
 
     assert await lan.running("a") == ["192.0.2.1"]
     assert await lan.running("b", "other") == ["198.51.100.1"]
-    assert await lan.running("c", "own", addressFrom={"pool": "own"}) == ["203.0.113.1"]
+    assert await lan.running("c", "own", addressFrom={"pool": "own"}, detectConflicts=False) == ["203.0.113.1"]
+
+
+def add_own_class(lan):
+    section = {"macvlan": {"ifaces": [{"name": "own", "parentIfName": "data0", "count": 4}]}}
+    lan.harness.reload(deviceManagerConfigs=lan.harness.settings()["deviceManagerConfigs"] | section)
+    selector = f'device.attributes["{objects.DRIVER}"].?entry.orValue("") == "own"'
+    lan.harness.apply(objects.device_class("own", selector))
+
+
+@pytest.mark.variation
+async def test_a_hand_written_class_probes_for_its_pools_address_and_for_others_on_request(make_harness, machine):
+    lan = await start_lan(make_harness, machine)
+    lan.on_machine("address add 192.0.2.1/24 dev eth0", "address add 198.51.100.1/24 dev eth0")
+    add_own_class(lan)
+    pool = address_pool("own", {"cidr": "192.0.2.0/24", "end": "192.0.2.1", "gateway": "192.0.2.254"})
+    pool["spec"]["routes"] = [{"destination": "224.0.0.0/4"}]
+    lan.harness.apply(pool)
+    static = {"podIfName": "net1", "addresses": ["198.51.100.1/24"]}
+
+    lan.pod("asks", "own", **static, detectConflicts=True)
+    await lan.waits("asks", f"198.51.100.1 is already used by {ROUTER_MAC}")
+    lan.pod("app", "own", **static, addressFrom={"pool": "own"})
+    await lan.waits("app", f"192.0.2.1 is already used by {ROUTER_MAC}")
+    pool = lan.harness.api.get("addresspools", "own")
+    pool["spec"]["ranges"][0]["end"] = "192.0.2.2"
+    lan.harness.api.update(pool)
+
+    await lan.harness.running("app")
+    assert lan.addresses("app") == ["192.0.2.2", "198.51.100.1"]
+    assert "dev net1 proto static scope link" in await lan.in_pod("app", "ip", "route", "show", "224.0.0.0/4")
+
+
+@pytest.mark.variation
+async def test_behind_proxy_arp_the_node_leaves_off_only_what_may_be_the_routers(make_harness, machine):
+    lan = await start_lan(make_harness, machine)
+    lan.on_machine("route add local 10.0.0.0/8 dev lo")
+    ip("link add br0 up type bridge", "link set data0 master br0")
+    # .1 is the subnet's first address, but the Network names another router. In 10.2.0.0/24, it names none.
+    for name, subnet, routers in (("named", "10.1.0", ["10.1.0.77"]), ("unnamed", "10.2.0", [])):
+        gateways = {"gatewayAddresses": [f"{subnet}.1/24", f"{subnet}.77/24"]}
+        spec = {"type": "bridge", "parent": "br0", "ranges": [f"{subnet}.10-{subnet}.20/24"], "gateways": routers}
+        lan.network(name, spec | {"parameters": gateways})
+        await lan.running(name, name)
+    assert re.findall(r"inet (\S+)", ip("address show dev br0")) == ["10.1.0.1/24", "10.2.0.77/24"]
 
 
 @pytest.mark.variation

@@ -223,7 +223,12 @@ class FakeHooks(Hooks):
         )
 
     async def setup_device(
-        self, type_: str, allocation: Allocation, plan: JsonObject, safeguards: Safeguards | None = None
+        self,
+        type_: str,
+        allocation: Allocation,
+        plan: JsonObject,
+        safeguards: Safeguards | None = None,
+        gateways: Sequence[str] = (),
     ) -> Prepared:
         """Set up: the target is the planned link."""
 

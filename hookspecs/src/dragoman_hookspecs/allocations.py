@@ -395,11 +395,15 @@ class ProbeAttempt:
     """``AssignedAddresses.drawn``."""
     early: EarlyProbe | None = None
     """Set if the link has probed for these addresses in the last few seconds."""
+    addresses: tuple[str, ...] | None = None
+    """The only addresses to probe for. None stands for all, also static ones and that of DHCP."""
+    waits_for_hardware: bool = True
+    """Whether a NIC or VF waits for the seconds that it needs to get carrier. A long probe always does."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Safeguards:
-    """What the link of a Network does without a parameter. The kit applies them, and a link that cannot goes without.
+    """What the link of a Network or a pool does by itself. The kit applies them, and a link that cannot goes without.
 
     They are decided at prepare, so a pod keeps its behaviour in an upgrade.
     """

@@ -237,6 +237,8 @@ class SetupDevice:
     """The result of ``plan_device``; empty without that hook."""
     safeguards: Safeguards = field(default_factory=Safeguards)
     """What ``Record.safeguards`` will be if the device has a link."""
+    gateways: Sequence[str] = ()
+    """``AssignedAddresses.gateways``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -163,7 +163,7 @@ def test_an_outside_host_with_the_gateways_address(cluster, tenant, network, add
 
 def test_an_outside_host_with_a_probes_address(cluster, tenant):
     ipam = {"type": "whereabouts", "range": "198.18.0.201-198.18.0.203/24"}
-    tenant.create(multus.definition("tight", {"type": "macvlan", "master": "uplink0", "ipam": ipam}))
+    tenant.create(multus.definition("tight", {"type": "macvlan", "master": "uplink0", "ipam": ipam}, probes=False))
     with outside_host(cluster, "198.18.0.202"):
         finding = only_finding(tenant, "tight")
     assert (finding["cause"], OUTSIDE in finding["macs"]["198.18.0.202"]) == ("AddressConflict", True)

@@ -47,7 +47,8 @@ def release(session_cluster):
 def define_lan(case, first, last):
     multus.wait_for_policies(case.api)
     ipam = {"type": "whereabouts", "range": "198.18.0.0/24", "range_start": first, "range_end": last}
-    case.create(multus.definition("lan", {"type": "macvlan", "master": "uplink0", "ipam": ipam}))
+    # The probe would hide an address that is assigned twice.
+    case.create(multus.definition("lan", {"type": "macvlan", "master": "uplink0", "ipam": ipam}, probes=False))
 
 
 def workload(kind, pod, replicas, **spec):

@@ -71,9 +71,9 @@ def check_values(parameters: Parameters) -> list[Fault]:
 
 
 def ignores_advertised_default(parameters: Parameters) -> bool:
-    """Return whether a Network's link is to take no default route from IPv6 router advertisements.
+    """Return whether a link with safeguards is to take no default route from IPv6 router advertisements.
 
-    It takes one if it is meant for IPv6 or for outside traffic, if its sysctls decide, or if the Network assigns no
+    It takes one if it is meant for IPv6 or for outside traffic, if its sysctls decide, or if it is assigned no
     addresses. ``parameters`` include the addresses and routes of their provider.
     """
     own = tuple(f"net.ipv6.conf.{name}." for name in ("IFNAME", parameters.pod_if_name))

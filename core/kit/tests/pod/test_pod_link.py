@@ -106,10 +106,13 @@ def test_neighbours_learn_the_new_mac(host, nic, pod, detect_conflicts):
 
 @pytest.mark.parametrize("taken", ADDRESSES)
 def test_a_conflict_names_the_address_and_the_other_mac(host, pod, taken):
+    mac = f"02:00:00:00:01:0{ADDRESSES.index(taken)}"  # The kit limits a link's packets by its identity.
+    ip(f"link set eth1 address {mac}")
+    saved = snapshot(Link(name="eth1", identity=f"mac:{mac}"))
     ip(f"address add {taken} dev switch" + " nodad" * (":" in taken))
     message = f"address {taken.partition('/')[0]} is already used by {host.link('switch').mac}"
     with pytest.raises(DeviceError, match=message):
-        move_in(snapshot(NIC), Parameters(addresses=ADDRESSES, detect_conflicts=True), pod.netns)
+        move_in(saved, Parameters(addresses=ADDRESSES, detect_conflicts=True), pod.netns)
     assert host.link("eth1")
 
 

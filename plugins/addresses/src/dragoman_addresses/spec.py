@@ -73,7 +73,7 @@ class Pool:
     empty_values: tuple[Fault, ...] = ()
     """The errors of keys that restrict something and have no value. The pool then serves only prepared claims."""
     skips_probe: bool = False
-    """Whether it has ``detectConflicts: false``, which also turns off the probe that a Network has by default."""
+    """Whether it has ``detectConflicts: false``, which turns off the probe that its links have by default."""
     low: bool = False
     """Whether the controller reports that few addresses are outside the nodes' blocks."""
     reserved: tuple[int, ...] = ()

@@ -120,7 +120,8 @@ def served_by_an_earlier_agent(world):
 def test_a_target_is_warned_if_the_source_has_the_link_without_a_reservation(world, start_source, interface, is_warned):
     start_source(world)
     agent = world.agent("b")
-    assert not launch(world, agent, "target", "b", is_target=True, pod_if_name=interface).assigned.shared
+    assigned = launch(world, agent, "target", "b", is_target=True, pod_if_name=interface).assigned
+    assert (assigned.shared, assigned.skips_probe) == (False, True)
     assert ("target" in warnings_once_checked(world, agent)) == is_warned
 
 

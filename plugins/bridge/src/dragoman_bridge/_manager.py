@@ -215,10 +215,12 @@ class Bridge(NetdevManager[BridgeSettings]):
         """Create the veth pair and connect its port."""
         prepared = super().setup_device(request)
         wanted = self._connection(Record(allocation=request.allocation, plan=request.plan))
-        if request.safeguards.probe and wanted.gateways:
+        # Elsewhere, as in a Multus definition, it is usual that all nodes of a wire have the same gateway address.
+        if request.allocation.network and request.safeguards.probe and wanted.gateways:
             # The probe needs the link that is to get the addresses.
             self._bridges.connect(replace(wanted, taken_gateways=dict.fromkeys(wanted.gateways, "")))
-            taken = self._gateway_probe.taken(wanted, list(self._in_use.copy().values()))
+            hops = filter(None, (route.normalised().gateway for route in request.allocation.parameters.routes))
+            taken = self._gateway_probe.taken(wanted, list(self._in_use.copy().values()), [*request.gateways, *hops])
             wanted = replace(wanted, taken_gateways=taken)
         self._in_use[wanted.port.tag] = wanted
         self._bridges.connect(wanted)

@@ -42,8 +42,11 @@ class GatewayProbe:
         self._last: dict[str, _Result] = {}
         """The last probe on each gateway link that was answered."""
 
-    def taken(self, wanted: Connection, others: Sequence[Connection]) -> dict[str, str]:
-        """Return the MAC that has each gateway address which the node lacks. Raises ``DeviceError``."""
+    def taken(self, wanted: Connection, others: Sequence[Connection], routers: Sequence[str]) -> dict[str, str]:
+        """Return the MAC that has each gateway address which the node lacks. Raises ``DeviceError``.
+
+        ``routers`` are those that the Network names.
+        """
         name = wanted.gateway_link
         with self._lock, step(f"probe for the gateway addresses of link {name}"), Netlink() as netlink:
             link, bridge = netlink.link(name), netlink.link(wanted.bridge)
@@ -62,7 +65,7 @@ class GatewayProbe:
                 if number:
                     time.sleep(_PAUSE_SECONDS)
                 try:
-                    holders = conflicts_on_host(link, missing)
+                    holders = conflicts_on_host(link, missing, routers)
                 except PermissionError as error:
                     self._logger.warning("%s is not probed: %s", " and ".join(missing), error.strerror)
                     return known

@@ -20,9 +20,12 @@ NEEDS_MUTATING_POLICIES = pytest.mark.skipif(build.minor() < 36, reason="Mutatin
 _QUICK = {"agent.minReadySeconds": 0, "uninstall.enabled": False}
 
 
-def definition(name: str, config: Mapping[str, Any]) -> Object:
-    """Return a NetworkAttachmentDefinition."""
-    head = {"apiVersion": "k8s.cni.cncf.io/v1", "kind": "NetworkAttachmentDefinition", "metadata": {"name": name}}
+def definition(name: str, config: Mapping[str, Any], *, probes: bool = True) -> Object:
+    """Return a NetworkAttachmentDefinition. Unless it ``probes``, its pods take the address of another machine."""
+    metadata: Object = {"name": name}
+    if not probes:
+        metadata["annotations"] = {"multus.dragoman.dev/detect-conflicts": "false"}
+    head = {"apiVersion": "k8s.cni.cncf.io/v1", "kind": "NetworkAttachmentDefinition", "metadata": metadata}
     return head | {"spec": {"config": json.dumps({"cniVersion": "1.0.0", "name": name, **config})}}
 
 

@@ -152,7 +152,7 @@ def _record_first_use(context: EngineContext, row: AllocationRow) -> None:
 
 
 def _may_probe(context: EngineContext, row: AllocationRow, sandbox: Sandbox) -> bool:
-    """Return False for a Network's link that has its addresses already, in a running pod or a migrating guest."""
+    """Return False for a link that has its addresses already, in a running pod or a migrating guest."""
     if row.safeguards is None:
         return True
     return not ((row.addresses and row.addresses.shared) or returning.has_had(context, row, sandbox.id))

@@ -1,4 +1,4 @@
-"""Confines a *router*: a pod to which a Network's item of ``fixed`` gives ``forwarding``.
+"""Confines a *router*: a pod to which an item of ``fixed`` gives ``forwarding``.
 
 A router passes packets between its links, so link plugins learn which sources to expect on each. It forwards nothing
 over ``eth0`` into the cluster's networks, unless something else lets it forward too (``model.claims.forwarding``).
@@ -20,7 +20,7 @@ from dragoman_hookspecs import Link, Parameters, Safeguards
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Router:
-    """A pod that is the router of one of its Networks."""
+    """A pod that is the router of one of its networks."""
 
     links: Mapping[AllocationKey, Parameters]
     """The parameters of all its links, with their addresses and routes."""

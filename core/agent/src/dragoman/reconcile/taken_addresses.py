@@ -1,4 +1,4 @@
-"""Attaches a Network's link, and decides what follows if a machine on the wire has one of its addresses.
+"""Attaches a link, and decides what follows if a machine on the wire has one of its addresses.
 
 A probe finds that out, at the end of the prepare (see ``early_probes``) or else during the attach. In the second case
 the link plugins have worked with the taken address, so the link is detached first. Its provider then assigns again, and
@@ -19,6 +19,7 @@ from typing import Final
 from loguru import logger
 
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
+from dragoman.model.allocations.safeguards import probe_attempt
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.claims.status import Event
 from dragoman.reconcile import allocation_steps, attachment_steps
@@ -32,9 +33,9 @@ from dragoman_hookspecs import (
     EarlyProbe,
     Link,
     LinkMissing,
-    ProbeAttempt,
     ProbeUnfinished,
 )
+from dragoman_kit.json_access import text_at
 from dragoman_kit.pools import kinds
 
 MAX_REPLACEMENTS: Final = 3
@@ -75,7 +76,7 @@ class TakenAddresses:
 
         progress = self._progress[row.key] = _Progress()
         parameters = context.record(row).allocation.parameters
-        probe = partial(context.links.probe_early, row.target, parameters, _attempt(row), row.addresses.gateways)
+        probe = partial(context.links.probe_early, row.target, parameters, probe_attempt(row), row.addresses.gateways)
         try:
             await context.early_probes.run(row, probe, gives_up)
         except AddressConflict as conflict:
@@ -121,7 +122,7 @@ class TakenAddresses:
         if row.conflicts:
             await self._attach_after_conflict(row, sandbox, progress, check_names=check_names)
         else:
-            attempt = replace(_attempt(row), early=early)
+            attempt = replace(probe_attempt(row), early=early)
             await attachment_steps.attach(self._context, row, sandbox, attempt, check_names=check_names)
         early_probes.attached(row, has_probed=early is not EarlyProbe.SILENT)
 
@@ -138,7 +139,7 @@ class TakenAddresses:
         if runtime_waits or context.clock.monotonic() < progress.next_probe_at:
             raise DeviceError(progress.problem or f"{was_used}; the pod waits until that address is free")
 
-        attempt = replace(_attempt(row), is_long=True, is_last=progress.silent_probes + 1 >= SILENT_PROBES)
+        attempt = replace(probe_attempt(row), is_long=True, is_last=progress.silent_probes + 1 >= SILENT_PROBES)
         try:
             await attachment_steps.attach(context, row, sandbox, attempt, check_names=check_names)
         except ProbeUnfinished as error:
@@ -233,12 +234,6 @@ def _may_probe_early(row: AllocationRow) -> bool:
     return bool(row.addresses.addresses) and not (row.addresses.shared or row.parameters.get("addresses"))
 
 
-def _attempt(row: AllocationRow) -> ProbeAttempt:
-    if row.addresses is None:
-        return ProbeAttempt()
-    return ProbeAttempt(hides_mac=row.addresses.is_mac_unproven, drawn=row.addresses.drawn)
-
-
 def _ips(addresses: Iterable[str]) -> set[str]:
     return {str(ip_interface(address).ip) for address in addresses}
 
@@ -262,4 +257,10 @@ def _how_to_change(row: AllocationRow, taken: Iterable[str]) -> str:
 def _source(row: AllocationRow) -> str:
     """Return where the user has written the device's range."""
     ((provider, source),) = row.parameters["addressFrom"].items()
-    return f"network {source}" if source == row.device_class else f"{provider} {source}"
+    if source == row.network_name:
+        return f"network {source}"
+    # The pool of a Multus definition has a generated name, and its class is named after the definition.
+    definition = text_at(row.parameters, "reportAs", "name")
+    if definition and row.device_class.endswith(f".{definition.replace('/', '.')}"):
+        return f"network {definition}"
+    return f"{provider} {source}"

@@ -1,6 +1,6 @@
-"""The probe of ``Safeguards.probe``, which has to work on any wire because nobody has asked for it.
+"""The probe for address conflicts, of ``Safeguards.probe`` and of the parameter ``detectConflicts``.
 
-It differs from that of the parameter ``detectConflicts`` in that not every answer is a conflict; see ``_holders``.
+It is on by default, and so has to work on any wire. Not every answer is a conflict; see ``_holders``.
 """
 
 import errno
@@ -8,7 +8,7 @@ import ipaddress
 import logging
 from collections.abc import Sequence
 
-from dragoman_hookspecs import AddressConflict, Netns
+from dragoman_hookspecs import AddressConflict, EarlyProbe, Netns, ProbeAttempt
 from dragoman_kit import netns
 from dragoman_kit.netlink import LinkInfo, Netlink, _configure, nlattr, wire
 from dragoman_kit.pod import _neighbours, _probe_history
@@ -45,9 +45,12 @@ def blocking_bridge(host: Netlink, link: LinkInfo) -> int | None:
     return bridge.index if info.get(("data", "br_stp_state")) and not info.get(("data", "br_vlan_filtering")) else None
 
 
-def carrier_timeout(link: LinkInfo, *, required: bool) -> float:
+def carrier_timeout(link: LinkInfo, attempt: ProbeAttempt, *, required: bool) -> float:
     """Return the seconds that a link's probe waits for carrier."""
-    return _VIRTUAL_CARRIER_SECONDS if link.kind and not required else _neighbours.CARRIER_SECONDS
+    if attempt.early is EarlyProbe.NO_CARRIER:
+        return 0
+    is_awaited_hardware = link.kind is None and attempt.waits_for_hardware
+    return _neighbours.CARRIER_SECONDS if required or is_awaited_hardware else _VIRTUAL_CARRIER_SECONDS
 
 
 def probe(
@@ -59,7 +62,7 @@ def probe(
     host_link: int | None,
     required: bool,
     likely_routers: Sequence[Interface] = (),
-    waits_for_carrier: bool = True,
+    carrier_seconds: float = 0,
 ) -> None:
     """Check that no other machine uses one of the addresses, which have prefix lengths. Raises ``AddressConflict``.
 
@@ -71,8 +74,7 @@ def probe(
     refuse_node_addresses(link, addresses, host_link)
 
     sender_netns, index = (netns.own(), host_link) if host_link else (target, link.index)
-    timeout = carrier_timeout(link, required=required) if waits_for_carrier else 0
-    sender = _neighbours.wait_for_carrier(sender_netns, index, timeout)
+    sender = _neighbours.wait_for_carrier(sender_netns, index, carrier_seconds)
     if required:
         sender = _neighbours.require_ethernet(sender)
     elif sender is None:
@@ -99,13 +101,15 @@ def probe(
         raise AddressConflict(message, {address: holder.mac for address, holder in holders.items()})
 
 
-def conflicts_on_host(link: LinkInfo, addresses: Sequence[str]) -> dict[str, str]:
+def conflicts_on_host(link: LinkInfo, addresses: Sequence[str], gateways: Sequence[str] = ()) -> dict[str, str]:
     """Return the MAC of whoever answers for each address that a link of the node is about to get.
 
-    The addresses have prefix lengths, and the result's have none. A router that answers for every address counts too.
+    The addresses have prefix lengths, and the result's have none. A router that answers for every address counts only
+    for one that may be its own: one of the network's ``gateways``, or without those the subnet's first or last.
     The link needs carrier. It takes 0.3 s or more. Raises ``DeviceError`` or ``OSError``.
     """
     interfaces = [ipaddress.ip_interface(address) for address in addresses]
+    named = [address for address in interfaces if address.ip in map(ipaddress.ip_address, gateways)]
     with _neighbours.resolver(netns.own(), link, addresses) as resolver:
         holders = HolderSearch(
             resolver=resolver,
@@ -113,7 +117,7 @@ def conflicts_on_host(link: LinkInfo, addresses: Sequence[str]) -> dict[str, str
             addresses=interfaces,
             round_seconds=_neighbours.ROUND_SECONDS,
             own_macs=(link.mac,),
-            likely_routers=interfaces,
+            likely_routers=[*named, *unnamed_routers(addresses, gateways)],
         ).run()
     return {address: holder.mac for address, holder in holders.items()}
 

@@ -45,19 +45,18 @@ def probe_early(
                 stack.enter_context(_temporarily_up(netlink, link, mac, host.proc))
 
         sender = host_link or link.index
-        timeout = _conflicts.carrier_timeout(link, required=parameters.detect_conflicts)
+        timeout = _conflicts.carrier_timeout(link, attempt, required=parameters.detect_conflicts)
         if not _neighbours.wait_for_carrier(netns.own(), sender, timeout):
             return EarlyProbe.NO_CARRIER
 
         _conflicts.probe(
             netns.own(),
             replace(link, mac=mac),
-            parameters.addresses,
+            attempt.addresses or parameters.addresses,
             identity=target.identity,
             host_link=host_link,
             required=parameters.detect_conflicts,
             likely_routers=_conflicts.unnamed_routers(attempt.drawn, gateways),
-            waits_for_carrier=False,
         )
         if not _neighbours.wait_for_carrier(netns.own(), sender, 0):
             raise OSError(errno.ENOLINK, "it has lost its carrier")

@@ -12,7 +12,7 @@ import time
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from dragoman_hookspecs import AddressConflict, DeviceError, Netns
+from dragoman_hookspecs import DeviceError, Netns
 from dragoman_kit import netns
 from dragoman_kit.netlink import LinkInfo, Netlink, gateway_of
 from dragoman_kit.pod._attached import require_link
@@ -51,24 +51,6 @@ class Answer(NamedTuple):
 def is_ethernet(link: LinkInfo) -> bool:
     """Return whether the link has a six-byte MAC."""
     return (link.mac or "").count(":") == 5
-
-
-def probe(target: Netns, index: int, addresses: Sequence[str], *, host_link: int | None = None) -> None:
-    """Wait for carrier, then check for 0.3 s that no other host has one of the addresses.
-
-    The probes leave through the link ``index`` in ``target``, or through ``host_link`` in the calling thread's
-    namespace. Raises ``AddressConflict`` with the address and the other host's MAC, ``DeviceError`` or ``OSError``.
-    """
-    if host_link:
-        target, index = netns.own(), host_link
-    link = ethernet_link(target, index)
-    # Any answer is a conflict. The first is reported.
-    for address, mac in ask(target, link, addresses):
-        raise AddressConflict(
-            f"address {address} is already used by {mac} on the network of "
-            f"link {link.name}; choose another address, or exclude this one from its pool",
-            {address: mac},
-        )
 
 
 def address_holders(

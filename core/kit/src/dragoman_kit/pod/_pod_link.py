@@ -275,22 +275,20 @@ class PodLink:
         return bool(self.parameters.addresses) and (self.parameters.detect_conflicts or by_default)
 
     def _probe(self) -> None:
-        addresses, attempt = self.parameters.addresses, self.safeguards.attempt or ProbeAttempt()
+        attempt = self.safeguards.attempt or ProbeAttempt()
+        required = self.parameters.detect_conflicts or attempt.is_long
         if self._has_probed_early():
             return
         with step(f"detect address conflicts on link {self.link.name}"):
-            if not self.safeguards.probe:
-                _neighbours.probe(self.target, self.link.index, addresses, host_link=self.probe_on)
-                return
             _conflicts.probe(
                 self.target,
                 self.link,
-                addresses,
+                attempt.addresses or self.parameters.addresses,
                 identity=self.snapshot["identity"],
                 host_link=self.probe_on,
-                required=self.parameters.detect_conflicts or attempt.is_long,
+                required=required,
                 likely_routers=_conflicts.unnamed_routers(attempt.drawn, self.gateways),
-                waits_for_carrier=attempt.early is not EarlyProbe.NO_CARRIER,
+                carrier_seconds=_conflicts.carrier_timeout(self.link, attempt, required=required),
             )
         if not attempt.is_last:
             raise ProbeUnfinished(f"nobody has answered the probe of link {self.link.name}")
@@ -357,7 +355,7 @@ class PodLink:
             table=table,
             routes=[entry for entry in routes if entry["family"] == socket.AF_INET],
             detect_conflicts=self.parameters.detect_conflicts,
-            probes=self.safeguards.probe,
+            probes=self.safeguards.probe and (self.safeguards.attempt or ProbeAttempt()).addresses is None,
             # A bridge forwards for the link once that has a lease, and may be recreated before a later one.
             probe_on=self.probe_on if self.link.kind == "ipvlan" else None,
             host_ip=_lifetimes.leased_ip(self.snapshot),

@@ -6,8 +6,10 @@ from typing import Final
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.json_access import list_at, text_at
 
-__all__ = ["FIXED", "FIXED_KEY", "ORDINARY", "STABLE", "address_kind", "by_address", "described"]
+__all__ = ["FIXED", "FIXED_KEY", "ORDINARY", "PROVIDER", "STABLE", "address_kind", "by_address", "described"]
 
+PROVIDER: Final = "pool"
+"""The key in ``addressFrom`` that names an AddressPool."""
 FIXED: Final = "fixed"
 STABLE: Final = "stable"
 ORDINARY: Final = "ordinary"

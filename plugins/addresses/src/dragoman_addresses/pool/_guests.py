@@ -70,6 +70,11 @@ class GuestLink:
         name = f"{self._namespace}.{self.instance.name[:150].rstrip('.-')}.{digest[:12]}"
         return Identity(new_reservation(name, pool, self._namespace, self.instance, device), self.instance.uid)
 
+    @property
+    def is_migration_target(self) -> bool:
+        """Whether a guest migrates into the pod."""
+        return _TARGET_LABEL in self.pod.labels
+
     def is_reserved(self) -> bool:
         """Return whether a pod holds the instance's own reservation for this interface."""
         reservation = read_reservation(self.cluster, self.identity().blank.name)
@@ -105,10 +110,10 @@ class GuestLink:
 
     def _arrives_with_addresses(self) -> bool:
         """Return whether a guest migrates into the pod, and already has this interface in the pod that it leaves."""
-        labels = self.pod.labels
-        if _TARGET_LABEL not in labels:
+        if not self.is_migration_target:
             return False
 
+        labels = self.pod.labels
         common = {key: labels[key] for key in _COMMON_LABELS if key in labels}
         for pod in list_pods(self.cluster, api_path("/api/v1/namespaces", self._namespace, "pods", labels=common)):
             # The target may be running by now too.

@@ -1,4 +1,4 @@
-"""Adds what only the pods of a Network get of their pool's routes. Other pools and classes get them as written."""
+"""Adapts a pool's routes to a link: multicast for all but Multus definitions, and remote subnets for a Network's."""
 
 from dataclasses import replace
 from ipaddress import ip_address, ip_interface
@@ -8,13 +8,17 @@ from dragoman_hookspecs import AssignedAddresses, Route
 from dragoman_kit.networks import stays_on_link
 
 
-def applied(assigned: AssignedAddresses, pool: Pool) -> AssignedAddresses:
-    """Return the answer with multicast on the link, and with the other groups' subnets for which it has no gateway."""
+def with_remote_subnets(assigned: AssignedAddresses, pool: Pool) -> AssignedAddresses:
+    """Return the answer with the other groups' subnets for which it has no gateway."""
     with_gateway = {ip_address(gateway).version for gateway in assigned.gateways}
     without_gateway = {ip_interface(address).version for address in assigned.addresses} - with_gateway
     remote = (str(subnet) for subnet in pool.remote_subnets if subnet.version in without_gateway)
-    routes = tuple(_on_link_if_multicast(route, pool) for route in assigned.routes)
-    return replace(assigned, routes=routes, remote_subnets=tuple(remote))
+    return replace(assigned, remote_subnets=tuple(remote))
+
+
+def with_multicast_on_link(assigned: AssignedAddresses, pool: Pool) -> AssignedAddresses:
+    """Return the answer without the range's gateway in routes to multicast groups."""
+    return replace(assigned, routes=tuple(_on_link_if_multicast(route, pool) for route in assigned.routes))
 
 
 def _on_link_if_multicast(route: Route, pool: Pool) -> Route:

@@ -137,6 +137,9 @@ class Session:
             node, namespace = self._context.node_name, request.allocation.claim_namespace
             view = _held.AgentView(cluster=self._cluster, driver=self._driver, own_node=node, namespace=namespace)
             raise AddressUnavailable(_held.message(error, request, view, self._cache.pool)) from error
+        if guest and guest.is_migration_target and not request.allocation.network:
+            # A guest that was started under Multus has no reservation to share, and would answer for its own address.
+            assigned = replace(assigned, skips_probe=True)
         self._assigned[request.lease.id] = assigned
         if guest and request.lease.assigned is None:
             self._warning_checks.add(request, functools.partial(guest.warn_unless_kept, assigned))

@@ -59,13 +59,16 @@ def _may_share_wire(pool: Pool, other: Pool) -> bool:
 
 
 def with_routes_of(assigned: AssignedAddresses, request: AssignAddresses, pool: Pool) -> AssignedAddresses:
-    """Return the answer as a Network's pod gets it, also one that was placed before the Network got a further range.
+    """Return the answer with the routes that this link gets.
 
-    That edit moves the routes from the class to the pool, where each range has its own gateway.
+    A Network's pod may have been placed before the Network got a further range. That edit moves the routes from the
+    class to the pool, where each range has its own gateway.
     """
+    if _is_own_class(request, pool) or not request.allocation.parameters.report_as:
+        assigned = _network_routes.with_multicast_on_link(assigned, pool)
     if not _is_own_class(request, pool):
         return assigned
-    assigned = _network_routes.applied(assigned, pool)
+    assigned = _network_routes.with_remote_subnets(assigned, pool)
     gateways = {route.get("gateway") for route in objects_at(_own_class(request, pool), "routes")}
     has_moved = bool(pool.routes and gateways - _ON_LINK)
     return replace(assigned, replaces_routes=True) if has_moved else assigned

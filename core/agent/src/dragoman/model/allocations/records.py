@@ -102,7 +102,7 @@ class AllocationRow:
     allocated_network: AllocatedNetwork | None = None
     """The Network as it was found at prepare. Read ``network``: release 0.1.9 drops this field when it writes a row."""
     safeguards: Safeguards | None = None
-    """Set for the link of a Network, unless release 0.1.8 has prepared it."""
+    """What ``safeguards_of`` has returned for a link, in the release that prepared it."""
     conflicts: Mapping[str, str] = field(default_factory=dict)
     """The addresses for which another machine has answered since the last attach, each with that machine's MAC."""
     single_spec: bool = False

@@ -256,11 +256,18 @@ class Hooks:
         return plan
 
     async def setup_device(
-        self, type_: str, allocation: Allocation, plan: JsonObject, safeguards: Safeguards | None = None
+        self,
+        type_: str,
+        allocation: Allocation,
+        plan: JsonObject,
+        safeguards: Safeguards | None = None,
+        gateways: Sequence[str] = (),
     ) -> Prepared:
         """Have the manager create or configure a device on the host."""
         calls = self._of(type_)
-        request = SetupDevice(allocation=allocation, plan=plan, safeguards=safeguards or Safeguards())
+        request = SetupDevice(
+            allocation=allocation, plan=plan, safeguards=safeguards or Safeguards(), gateways=gateways
+        )
         prepared: Prepared = await calls.call("setup_device", request, about=about(allocation))
         if prepared.target is not None and not calls.plugin.has("attach_device"):
             why = "names a target to attach, and the plugin has no attach_device"

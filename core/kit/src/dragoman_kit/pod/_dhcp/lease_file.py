@@ -44,7 +44,7 @@ class LeasedLink:
     host_name: str = ""
     """Sent to the server unless it is empty."""
     probes: bool = False
-    """``Safeguards.probe``."""
+    """Whether it probes for a new address by default."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

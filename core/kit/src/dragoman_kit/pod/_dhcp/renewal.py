@@ -254,11 +254,9 @@ class Renewal(threading.Thread):
             self._end(inside, old)
         target, probe_on, required = self.link.target, self.link.probe_on, self.link.detect_conflicts
         try:
-            if self.link.probes:
+            if self.link.probes or required:
                 identity = self.link.identity
                 _conflicts.probe(target, link, [new.address], identity=identity, host_link=probe_on, required=required)
-            elif required:
-                _neighbours.probe(target, link.index, [new.ip], host_link=probe_on)
         except AddressConflict:
             client.decline(new)
             raise

@@ -13,7 +13,7 @@ Tables::
 
     number         content                                                       owner
     254, main      subnets, written, inherited and leased routes                 the workload
-    255, local     copies of a Network's routes to IPv6 multicast groups         ``routes``
+    255, local     copies of the routes to IPv6 multicast groups                 ``routes``
     as written     ``routes`` with ``table``, and the subnets that they cover    the claim
     10,000 and up  a VRF without ``table``                                       ``written``
     1,999,999      the default routes taken from eth0; no rule leads there       ``cluster``
