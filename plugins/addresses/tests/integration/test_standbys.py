@@ -8,7 +8,7 @@ import pytest
 from dragoman_addresses.pool import _failover
 from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
 from dragoman_addresses.spec import addresses_of
-from dragoman_hookspecs import AddressRole, ChooseRole, DeviceError
+from dragoman_hookspecs import AddressHolder, AddressRole, ChooseRole, DeviceError
 
 from .fixed import LAN, RANGE, create, end, host, item, schedule
 from .world import PODS, Filtered, until
@@ -101,6 +101,27 @@ def test_a_successor_that_was_displaced_while_it_stored_its_role_is_not_answered
 
     is_reachable.set()
     until(lambda: new.wanted(ACTIVE) is STANDBY, "it stays muted")
+
+
+def test_an_asker_learns_the_holder_and_after_its_takeover_and_a_restart_that_it_is_to_announce(world):
+    create(world, item(50))
+    holders = {}
+    old = Pod(world, world.agent("a"), "old", "a", "aaa")
+    new = Pod(world, world.agent("b", holder_changed=holders.__setitem__), "new", "b", "bbb")
+    _failover.recorded(reservation(world), _failover.Failover(seconds=3, askers=(new.request.pod_uid,))).write(
+        world.api
+    )
+    nonce = reservation(world).body["spec"]["nonce"]
+    expected = AddressHolder(node="a", mac=old.lease.assigned.mac, nonce=nonce, failover_seconds=3)
+    until(lambda: holders.get(new.lease.id) == expected, "it is to ask")
+
+    end(world, old.agent, old.lease)
+    until(lambda: new.wanted() is ACTIVE, "it takes over")
+    new.agent.call("stop")
+    assert holders[new.lease.id] is None
+
+    world.agent("b", new.lease, holder_changed=holders.__setitem__)
+    assert until(lambda: holders[new.lease.id], "it is to announce").took_over
 
 
 def test_one_watch_serves_all_standbys_of_a_pool(world):

@@ -51,7 +51,9 @@ from dragoman_kit.pools.fixed import FixedItem
 _RECHECK_SECONDS = 5.0
 _LONGEST_DELAY = 300.0
 _LEFTOVERS = "the address reservations of this node"
-"""The queue's key for the search for reservations that name this node. All other keys are names of reservations."""
+"""The queue's key for the search for reservations that name this node."""
+_HOLDERS = "the holders to ask"
+"""The queue's key for ``PoolWatches.report_holders``. All other keys are names of reservations."""
 
 
 @dataclass(slots=True, kw_only=True)
@@ -99,7 +101,7 @@ class Reconciler:
 
         self._closed = threading.Event()
         self._queue = WorkQueue(self._work, self._logger, workers=8, max_backoff=RETRY_SECONDS)
-        self._pool_watches = PoolWatches(cluster, self._leases, self._queue.add)
+        self._pool_watches = PoolWatches(cluster, self._leases, self._pool_changed, known.holder_changed)
         self._informers = {
             key: Informer(
                 cluster,
@@ -228,10 +230,17 @@ class Reconciler:
         for informer in self._informers.values():
             informer.stop()
 
+    def _pool_changed(self, reservation: str) -> None:
+        self._queue.add(_HOLDERS)
+        if self.pods_with_role(reservation, except_lease=""):
+            self._queue.add(reservation)
+
     def _work(self, name: str) -> None:
         try:
             if name == _LEFTOVERS:
                 self._find_leftovers()
+            elif name == _HOLDERS:
+                self._pool_watches.report_holders()
             else:
                 self._reconcile(name)
         except DragomanError:
@@ -240,6 +249,7 @@ class Reconciler:
             raise DragomanError(f"unexpected {error!r}") from error
 
     def _reconcile(self, name: str) -> None:
+        self._queue.add(_HOLDERS)  # A lease may have come or gone, or its pod is known now.
         leases = [lease for lease in self._leases.assigned() if lease.reservation == name]
         stored = read_reservation(self._cluster, name)
 
