@@ -32,6 +32,7 @@ import dragoman_hookspecs
 from dragoman.model.allocations import states
 from dragoman.plugins.blocked import EFFECTS
 from dragoman.reconcile import decide
+from dragoman.reconcile.addresses.roles import rules as role_rules
 from dragoman.settings.model import Limits
 from dragoman.status.monitoring import metrics
 from dragoman_hookspecs import hooks
@@ -188,10 +189,17 @@ def successors(states_: frozenset[enum.StrEnum | None]) -> str:
     return ", ".join(sorted(f"`{state}`" if state else "row deleted" for state in states_))
 
 
-def steps() -> str:
-    """Render the rules of the reconcile loop and what each step does."""
-    rules = [f"| {number} | {rule.when} | {rule.action} |" for number, rule in enumerate(decide.RULES, 1)]
-    actions = [f"| {name} | {meaning} |" for name, meaning in meanings_of(decide.Action)]
+def roles() -> str:
+    """Draw how the role of a link changes, and render the rules that change it."""
+    arrows = [f"    {node(old)} --> {node(new)}: {cause}" for (old, new), cause in role_rules.TRANSITIONS.items()]
+    table = steps([(rule.when, rule.step) for rule in role_rules.RULES], role_rules.Step)
+    return "\n".join(["```mermaid", "stateDiagram-v2", *arrows, "```\n", table])
+
+
+def steps(table: list[tuple[str, str]], kind: type[enum.StrEnum]) -> str:
+    """Render rules, each a condition and a step, and what each step does."""
+    rules = [f"| {number} | {when} | {step} |" for number, (when, step) in enumerate(table, 1)]
+    actions = [f"| {name} | {meaning} |" for name, meaning in meanings_of(kind)]
     return "\n".join(
         ["| | when | step |", "|---|---|---|", *rules, "", "| step | what it does |", "|---|---|", *actions, ""]
     )
@@ -240,7 +248,8 @@ PARTS: Mapping[str, Callable[[], str]] = {
     **{module.__name__: functools.partial(hooks_page, module) for module in HOOK_MODULES},
     "types": shared_types,
     "timeouts": hook_timeouts,
-    "steps": steps,
+    "steps": lambda: steps([(rule.when, rule.action) for rule in decide.RULES], decide.Action),
+    "roles": roles,
     "allocations": lambda: machine(states.AllocationState, states.ALLOCATION_TRANSITIONS),
     "attachments": lambda: machine(states.AttachmentState, states.ATTACHMENT_TRANSITIONS),
 }

@@ -44,6 +44,10 @@ class VirtualClock:
         for _ in range(_SPINS):
             await asyncio.sleep(0)
 
+    def jump(self, seconds: float) -> None:
+        """Pass time while nothing runs, as in a call that blocks the event loop."""
+        self._time += seconds
+
     async def advance(self, seconds: float) -> None:
         """Pass time: wake each due sleeper at its own instant and let it run before the next.
 
@@ -52,11 +56,12 @@ class VirtualClock:
         end = self._time + seconds
         await self.settle()
         while self._sleepers and self._sleepers[0][0] <= end:
-            self._time, _, future = heapq.heappop(self._sleepers)
+            deadline, _, future = heapq.heappop(self._sleepers)
+            self._time = max(self._time, deadline)
             if not future.done():
                 future.set_result(None)
                 await self.settle()
-        self._time = end
+        self._time = max(self._time, end)
 
     def pending(self) -> int:
         """Count the sleeping tasks."""

@@ -183,6 +183,14 @@ class MemoryLinks:
     async def unmute(self, netns: Netns, interface: str) -> None:
         """Do nothing, for the same reason."""
 
+    async def is_muted(self, netns: Netns, interface: str) -> bool:
+        """Return False, for the same reason."""
+        return False
+
+    async def find_unmuted(self, links: Collection[tuple[Netns, str]]) -> Collection[tuple[Netns, str]]:
+        """Return none."""
+        return ()
+
     async def probe_muted(
         self, netns: Netns, interface: str, addresses: Sequence[str], identity: str
     ) -> dict[str, str]:
@@ -190,13 +198,17 @@ class MemoryLinks:
         return {}
 
     async def announce(
-        self, netns: Netns, interface: str, addresses: Sequence[str], identity: str, *, router: bool
+        self, netns: Netns, interface: str, addresses: Sequence[str], identity: str, parameters: Parameters
     ) -> None:
         """Do nothing."""
 
     async def carriers(self, records: Mapping[str, Record], reread: Collection[str]) -> dict[str, Sequence[bool]]:
         """Return that each link has carrier."""
         return dict.fromkeys(records, (True,))
+
+    async def wait_for_carriers(self) -> None:
+        """Wait until cancelled."""
+        await asyncio.Event().wait()
 
     async def forwards(self, netns: Netns, interface: str) -> bool:
         """Return False: these links carry no traffic."""

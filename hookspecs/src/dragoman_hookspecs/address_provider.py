@@ -113,9 +113,11 @@ def choose_role(request: ChooseRole) -> AddressRole | None:
     """Return whether a link should be ``ACTIVE`` or a ``STANDBY`` now, or None while that is unknown. Optional.
 
     When: if ``assign_addresses`` set ``role``, or the provider has passed the lease to ``role_changed``. Core mutes a
-    standby. Before a standby becomes active, core probes until nobody answers, and afterwards it announces.
-    After the answer ``PERMANENT`` for an active link, core removes its role, and shows that in a further call.
-    How often: after each change of the link or its role, after ``role_changed``, and every few seconds.
+    standby. Before a standby becomes active, core probes until nobody answers, shows the role ``ACTIVE`` in a further
+    call, and waits until that confirms it. Then it unmutes the link and announces. ``PERMANENT`` counts as ``ACTIVE``,
+    except that a link whose probe is turned off does not probe. Core then removes the role, and shows that too.
+    How often: after each change of the link or its role, and after ``role_changed``. Also every few seconds, while
+    the answer is None or unless the descriptor has ``reports_role_changes``.
     May already be true: the agent has restarted, and the link has the role in ``lease.assigned``.
     Never: wait for the network, or give the addresses to another link before a call has shown the role ``STANDBY``.
     Return ``ACTIVE`` for an ``UNCONFIRMED`` link only after checking again that it holds the addresses.

@@ -226,6 +226,8 @@ class AddressProvider(Descriptor):
     follows_source: bool = False
     """Whether ``assign_addresses`` may be called again without ``taken``, while a pod waits after a conflict. It then
     returns what the source has for the device now, such as a corrected address, and keeps the rest."""
+    reports_role_changes: bool = False
+    """Whether it calls ``role_changed`` whenever ``choose_role`` has another answer, so that core need not poll."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

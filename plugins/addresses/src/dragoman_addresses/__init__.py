@@ -49,6 +49,7 @@ pool_provider = AddressProvider(
     check_source=pool_name_error,
     replaces_taken=True,
     follows_source=True,
+    reports_role_changes=True,
 )
 cni_provider = AddressProvider(
     type="cni",

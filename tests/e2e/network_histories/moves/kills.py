@@ -5,7 +5,8 @@ import os
 import signal
 from pathlib import Path
 
-from dragoman.reconcile.address_roles import AddressRoles
+from dragoman.reconcile.addresses.roles.executor import Executor
+from dragoman.reconcile.addresses.roles.state import LinkState
 from dragoman_addresses.controller._failover.reconciler import Failovers
 from dragoman_addresses.pool._reconciler import Reconciler
 from dragoman_addresses.pool._reservation_rules import Write
@@ -30,22 +31,21 @@ def install():
 
     # A restart also mutes and unmutes links, which is no step of a move.
     stored_roles = set()
-    _kill_after(pod, "mute_link", lambda *_: "muted" if AddressRole.STANDBY in stored_roles else "")
+    _kill_after(LinkState, "record_muted", lambda link, _role: "muted" if link.answer is AddressRole.STANDBY else "")
     _kill_after(pod, "probe_muted", lambda *_: "probed")
     _kill_after(pod, "unmute_link", lambda *_: "unmuted" if AddressRole.ACTIVE in stored_roles else "")
     _kill_after(pod, "announce_link", lambda *_: "announced")
     _kill_after(Reconciler, "_write", lambda _self, _changed, decision: _WRITE_STEPS.get(decision.write))
     _kill_after(Failovers, "_write", lambda *_: CONTROLLER_STEP)
 
-    store = AddressRoles._store
+    store = Executor._store
 
-    async def store_and_kill(self, row, role, *, shared):
-        stored = await store(self, row, role, shared=shared)
+    def store_and_kill(self, link, role):
+        store(self, link, role)
         stored_roles.add(role)
         _reach(f"stored {role}")
-        return stored
 
-    AddressRoles._store = store_and_kill
+    Executor._store = store_and_kill
 
 
 def _kill_after(owner, name, step_of):

@@ -311,6 +311,26 @@ class Ledger:
             self._sorted = None
             self._commits.written()
 
+    def put_or_keep(self, row: AllocationRow | AttachmentRow) -> None:
+        """Replace a row whose state does not change. If it cannot be written, keep it in memory for ``write_kept``.
+
+        It is for a change that a running pod cannot wait for, and that the next run of the agent can do without.
+        """
+        self._check_open()
+        if isinstance(row, AttachmentRow):
+            self._attachments.put_or_keep(self._database, row)
+        else:
+            self._allocations.put_or_keep(self._database, row)
+            self._sorted = None
+            self._commits.written()
+
+    def write_kept(self) -> None:
+        """Write the rows that ``put_or_keep`` could not. Raises ``LedgerError``."""
+        self._check_open()
+        if self._allocations.write_kept(self._database):
+            self._commits.written()
+        self._attachments.write_kept(self._database)
+
     @property
     def unsynced(self) -> bool:
         """Whether a change of allocations is waiting for ``flush``."""

@@ -4,6 +4,7 @@ import enum
 from collections.abc import Callable, Hashable, Iterable, Sequence
 
 from dragoman.ledger.database import Database
+from dragoman.ledger.errors import LedgerError
 from dragoman.ledger.index import Index
 from dragoman.ledger.rows import Damaged, Layout, Row
 from dragoman.model.allocations.states import IllegalTransition
@@ -24,6 +25,8 @@ class Table[K: Hashable, R: Row, S: enum.StrEnum]:
         self._layout = layout
         self._check = check
         self._index: Index[K, R] = Index(**groupings)
+        self._kept: set[K] = set()
+        """The rows that may be newer in memory than on disk."""
 
     def load(self, database: Database) -> list[Damaged]:
         """Read the whole table, and return the rows that are damaged. Raises ``LedgerDamaged``."""
@@ -67,6 +70,21 @@ class Table[K: Hashable, R: Row, S: enum.StrEnum]:
         with database.transaction(f"put {self._layout.table}", durable=False, may_use_reserve=may_use_reserve):
             written = self.write(database, rows)
         self.take(written)
+
+    def put_or_keep(self, database: Database, row: R) -> None:
+        """Replace a row whose state does not change. If it cannot be written, keep it in memory for ``write_kept``."""
+        try:
+            self.put(database, [row])
+        except LedgerError:
+            self.take([row])
+            self._kept.add(row.key)
+
+    def write_kept(self, database: Database) -> bool:
+        """Write the rows that were kept, and return whether there were any. Raises ``LedgerError``."""
+        rows = [row for key in self._kept if (row := self._index.get(key))]
+        self.put(database, rows)
+        self._kept.clear()
+        return bool(rows)
 
     def write(self, database: Database, rows: Sequence[R]) -> Sequence[R]:
         """Write rows within a transaction, whatever their state; return them for ``take`` once it has succeeded."""

@@ -4,12 +4,16 @@ A veth keeps its carrier when its bridge's uplink fails. So it counts as dead to
 ``depends_on`` is dead.
 """
 
+import asyncio
 from collections.abc import Collection, Mapping, Sequence
 
 from dragoman_hookspecs import Record
 from dragoman_kit.host import host_links
 from dragoman_kit.netlink import LinkInfo, Netlink, step
 from dragoman_kit.pod import LinkWatcher
+
+_POLL_INTERVAL = 0.2
+"""Seconds between two polls without the kernel's events, which need the capability NET_BROADCAST."""
 
 
 class Carriers:
@@ -39,6 +43,20 @@ class Carriers:
             has_uplink = dead.isdisjoint(records[key].allocation.device.depends_on)
             histories[key] = [*histories.get(key, ()), _works(veth) and has_uplink]
         return dict(histories)
+
+    async def wait(self) -> None:
+        """Return once a poll may have news."""
+        descriptor = self._watcher.fileno()
+        if descriptor is None:
+            await asyncio.sleep(_POLL_INTERVAL)
+            return
+
+        loop, readable = asyncio.get_running_loop(), asyncio.Event()
+        loop.add_reader(descriptor, readable.set)
+        try:
+            await readable.wait()
+        finally:
+            loop.remove_reader(descriptor)
 
     def close(self) -> None:
         """Close the socket."""

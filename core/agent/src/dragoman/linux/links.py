@@ -63,6 +63,7 @@ class HostLinks:
         self._probes = DaemonThreads("probes", _PROBE_THREADS)
         self._view = HostView()
         self._carriers = Carriers()
+        self._muting_check = pod.MutingCheck()
         self._muting_obstacle: str | None = None
         self.held_namespaces = HeldNamespaces()
         # Callers that ask at the same time share one reading of the host's links. The pods of a job start together, and
@@ -186,6 +187,14 @@ class HostLinks:
         """Undo ``mute``, if the link is muted. Raises ``DeviceError``."""
         await self._run(pod.unmute_link, namespace, interface)
 
+    async def is_muted(self, namespace: Netns, interface: str) -> bool:
+        """Return whether a pod's link has any rules of ``mute``, from any release. Raises ``DeviceError``."""
+        return await self._run(pod.is_muted, namespace, interface)
+
+    async def find_unmuted(self, links: Collection[tuple[Netns, str]]) -> Collection[tuple[Netns, str]]:
+        """Return those of some muted links whose rules are gone or changed. Raises ``DeviceError``."""
+        return await self._run(self._muting_check.find_damaged, links)
+
     async def probe_muted(
         self, namespace: Netns, interface: str, addresses: Sequence[str], identity: str
     ) -> Mapping[str, str]:
@@ -193,15 +202,21 @@ class HostLinks:
         return await self._takeovers.run(partial(pod.probe_muted, namespace, interface, addresses, identity=identity))
 
     async def announce(
-        self, namespace: Netns, interface: str, addresses: Sequence[str], identity: str, *, router: bool
+        self, namespace: Netns, interface: str, addresses: Sequence[str], identity: str, parameters: Parameters
     ) -> None:
-        """Announce the addresses of a link that was muted. Raises ``DeviceError``."""
+        """Announce the addresses of a link that was muted, as its parameters say. Raises ``DeviceError``."""
+        await self._run(pod.resume_notifications, namespace, interface, parameters, self._host.proc)
+        addresses, router = pod.announced_addresses(parameters, addresses), pod.announces_as_router(parameters)
         announce = partial(pod.announce_link, namespace, interface, addresses, identity=identity, router=router)
         await self._takeovers.run(announce)
 
     async def carriers(self, records: Mapping[str, Record], reread: Collection[str]) -> Mapping[str, Sequence[bool]]:
         """Return whether attached links have had carrier since the last call. Raises ``DeviceError``."""
         return await self._run(self._carriers.poll, records, reread)
+
+    async def wait_for_carriers(self) -> None:
+        """Return once ``carriers`` may have news. Do not call that meanwhile."""
+        await self._carriers.wait()
 
     async def forwards(self, namespace: Netns, interface: str) -> bool:
         """Return whether a pod's link forwards IPv4 packets; False if it is not there. Raises ``DeviceError``."""

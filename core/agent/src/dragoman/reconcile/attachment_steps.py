@@ -21,20 +21,19 @@ from loguru import logger
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AttachmentState
 from dragoman.model.claims import runtimes
-from dragoman.model.claims.addresses import once_used
+from dragoman.model.claims.addresses import may_be_elsewhere, once_used
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import as_prepared
 from dragoman.plugins.hooks import PluginMissing
 from dragoman.reconcile import (
     access,
     link_steps,
-    migration_targets,
     pod_forwarding,
     returning,
-    role_steps,
     routers,
     tag_filters,
 )
+from dragoman.reconcile.addresses import migration_targets, role_steps
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Presence
 from dragoman_hookspecs import (
@@ -155,7 +154,7 @@ def _may_probe(context: EngineContext, row: AllocationRow, sandbox: Sandbox) -> 
     """Return False for a link that has its addresses already, in a running pod or a migrating guest."""
     if row.safeguards is None:
         return True
-    return not ((row.addresses and row.addresses.shared) or returning.has_had(context, row, sandbox.id))
+    return not (may_be_elsewhere(row.addresses) or returning.has_had(context, row, sandbox.id))
 
 
 def _with_probe(record: Record, attempt: ProbeAttempt) -> Record:

@@ -12,7 +12,7 @@ from dragoman.aio.tasks import Work
 from dragoman.model.allocations.descriptions import is_available
 from dragoman.model.allocations.records import AllocationKey
 from dragoman.model.claims.sandboxes import Sandbox
-from dragoman.reconcile.address_roles import AddressRoles
+from dragoman.reconcile.addresses.roles.service import AddressRoles
 from dragoman.reconcile.claims import ClaimService
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.rebuild import LedgerRebuild

@@ -153,21 +153,30 @@ class Links(Protocol):
     async def unmute(self, netns: Netns, interface: str, /) -> None:
         """Undo ``mute``, if the link is muted."""
 
+    async def is_muted(self, netns: Netns, interface: str, /) -> bool:
+        """Return whether a pod's link has any rules of ``mute``, from any release."""
+
+    async def find_unmuted(self, links: Collection[tuple[Netns, str]], /) -> Collection[tuple[Netns, str]]:
+        """Return those of some muted links, each a namespace and a name, whose rules are gone or changed."""
+
     async def probe_muted(
         self, netns: Netns, interface: str, addresses: Sequence[str], identity: str, /
     ) -> Mapping[str, str]:
         """Return the MAC of each other machine that answers for one of a muted link's addresses."""
 
     async def announce(
-        self, netns: Netns, interface: str, addresses: Sequence[str], identity: str, /, *, router: bool
+        self, netns: Netns, interface: str, addresses: Sequence[str], identity: str, parameters: Parameters, /
     ) -> None:
-        """Announce the addresses of a link that was muted."""
+        """Announce the addresses of a link that was muted, as its parameters say."""
 
     async def carriers(self, records: Mapping[str, Record], reread: Collection[str], /) -> Mapping[str, Sequence[bool]]:
         """Return whether attached links have had carrier since the last call, oldest state first.
 
         A link without a change is left out, unless its key is new or in ``reread``. Calls must not overlap.
         """
+
+    async def wait_for_carriers(self) -> None:
+        """Return once ``carriers`` may have news. Do not call that meanwhile."""
 
     async def forwards(self, netns: Netns, interface: str, /) -> bool:
         """Return whether a pod's link forwards IPv4 packets."""

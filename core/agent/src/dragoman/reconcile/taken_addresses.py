@@ -20,6 +20,7 @@ from loguru import logger
 
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.allocations.safeguards import probe_attempt
+from dragoman.model.claims.addresses import may_be_elsewhere
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.claims.status import Event
 from dragoman.reconcile import allocation_steps, attachment_steps
@@ -231,7 +232,7 @@ def _may_probe_early(row: AllocationRow) -> bool:
     """
     if not (row.wants_sandbox and row.safeguards and row.safeguards.probe and row.addresses) or row.created_in_pod:
         return False
-    return bool(row.addresses.addresses) and not (row.addresses.shared or row.parameters.get("addresses"))
+    return bool(row.addresses.addresses) and not (may_be_elsewhere(row.addresses) or row.parameters.get("addresses"))
 
 
 def _ips(addresses: Iterable[str]) -> set[str]:

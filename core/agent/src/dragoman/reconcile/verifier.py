@@ -23,8 +23,8 @@ from dragoman.aio.wakeup import Wakeup
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AttachmentState
 from dragoman.reconcile import link_steps
+from dragoman.reconcile.addresses.migration_targets import MigrationTargets
 from dragoman.reconcile.context import EngineContext
-from dragoman.reconcile.migration_targets import MigrationTargets
 from dragoman.reconcile.row_cache import RowCache
 from dragoman.reconcile.tag_filters import TagFilters
 from dragoman.reconcile.worker import Workers

@@ -53,6 +53,8 @@ class _Evidence:
     """The link as the kernel has it now."""
     taken_by_guest: bool = False
     """Whether a virtual machine in the pod has taken the link's MAC and addresses."""
+    is_unmuted: bool = False
+    """Whether its link should be muted, and lacks the rules for that."""
     verified: Verified | None = None
     """The result of its manager's own check: whether the device is lost, and what has changed on it (``drift``)."""
     pods: list[str] = field(default_factory=list)
@@ -113,6 +115,7 @@ class Verification:
     async def _read_kernel(self) -> None:
         """Look for the links in the pods, then let each manager check its prepared devices that have not failed."""
         await self._read_links()
+        await self._read_muting()
         for manager in self._context.hooks.managers():
             to_verify, records = [], []
             for evidence in self._found.values():
@@ -150,6 +153,17 @@ class Verification:
             elif has_namespace and attached.interface in await links.interfaces(netns):
                 evidence.link = attached
             evidence.in_kernel = evidence.link is not None
+
+    async def _read_muting(self) -> None:
+        """Check the rules of the links that are muted for their role."""
+        muted = {
+            (evidence.attachment.netns, evidence.attachment.interface or evidence.row.interface): evidence
+            for evidence in self._found.values()
+            if evidence.row and evidence.row.is_muted and evidence.attachment and evidence.in_kernel
+        }
+        for link in await self._links.find_unmuted(list(muted)) if muted else ():
+            row = muted[link].row
+            muted[link].is_unmuted = row is not None and self._context.ledger.latest(row).is_muted
 
     async def _read_kubelet(self) -> None:
         """Record the pods to which the kubelet has assigned each device, including devices that the ledger lacks."""
@@ -236,6 +250,8 @@ def _node_differences(evidence: _Evidence) -> Iterator[str]:
 
     if evidence.in_kernel is False:
         yield "the ledger says attached, but the link is not in the pod"
+    if evidence.is_unmuted:
+        yield "the link should be muted, but its nftables rules in the pod were changed"
     if loss := _loss(evidence):
         yield f"it is lost: {loss}"
     if evidence.verified and evidence.in_kernel is not False:

@@ -22,8 +22,9 @@ from dragoman_kit.pod._dhcp.leases import Leases
 from dragoman_kit.pod._early_probe import end_early_probes, is_up_for_probe, probe_early
 from dragoman_kit.pod._link_watcher import LinkChanges, LinkWatcher
 from dragoman_kit.pod._links import find_inside, move_in, snapshot
-from dragoman_kit.pod._muting import MutingCheck, mute_link, muting_obstacle, set_muted, unmute_link
+from dragoman_kit.pod._muting import MutingCheck, is_muted, mute_link, muting_obstacle, set_muted, unmute_link
 from dragoman_kit.pod._neighbours import address_holders, announce
+from dragoman_kit.pod._notifications import announced_addresses, announces_as_router, resume_notifications
 from dragoman_kit.pod._open_link import open_link
 from dragoman_kit.pod._resets import reset_connections
 from dragoman_kit.pod._restore import move_back
@@ -42,12 +43,15 @@ __all__ = [
     "address_holders",
     "announce",
     "announce_link",
+    "announced_addresses",
+    "announces_as_router",
     "conflicts_on_host",
     "delete_inside",
     "drop_vlan_tags",
     "end_early_probes",
     "find_attached",
     "find_inside",
+    "is_muted",
     "is_up_for_probe",
     "move_back",
     "move_in",
@@ -57,6 +61,7 @@ __all__ = [
     "probe_early",
     "probe_muted",
     "reset_connections",
+    "resume_notifications",
     "set_muted",
     "snapshot",
     "unmute_link",

@@ -136,8 +136,14 @@ def _forget_unresolved(inside: Netlink, index: int) -> None:
             inside.delete_neighbour({key: entry[key] for key in ("family", "ifindex", "dst")})
 
 
+def is_muted(target: Netns, interface: str) -> bool:
+    """Return whether a pod's link has any table of ``mute_link``, of whichever release. Raises ``DeviceError``."""
+    with step(f"read the rules that mute link {interface}"), _netfilter(target) as netlink:
+        return any(_table(netlink, family, interface).is_active() for family in ("netdev", *_OUTGOING))
+
+
 class MutingCheck:
-    """Finds the muted links whose rules are gone or changed. Calls must not overlap.
+    """Finds the muted links whose rules are gone or changed.
 
     Repeating it is cheap, since it reads a pod's rules again only after a transaction in that pod.
     """

@@ -48,8 +48,12 @@ def with_addresses(parameters: Parameters, assigned: AssignedAddresses | None) -
         detect_conflicts=parameters.detect_conflicts or assigned.detect_conflicts,
         forwarding=True if assigned.forwarding and parameters.forwarding is None else parameters.forwarding,
     )
-    # Addresses are shared while a virtual machine migrates: its old and its new pod both have them.
-    return _silenced(merged) if assigned.shared else merged
+    return _silenced(merged) if may_be_elsewhere(assigned) else merged
+
+
+def may_be_elsewhere(assigned: AssignedAddresses | None) -> bool:
+    """Return whether another link may have the addresses on purpose: a migrating guest's, or a standby's holder."""
+    return assigned is not None and (assigned.shared or assigned.is_muted)
 
 
 def once_used(assigned: AssignedAddresses) -> AssignedAddresses:

@@ -227,6 +227,12 @@ class AddressHooks:
             return None
         return role
 
+    def reports_role_changes(self, type_: str) -> bool:
+        """Return whether a provider need not be polled for its links' roles."""
+        calls = self._providers().get(type_)
+        descriptor = calls.plugin.descriptor if calls else None
+        return isinstance(descriptor, AddressProvider) and descriptor.reports_role_changes
+
     def take_changed_roles(self) -> set[str]:
         """Return the IDs of the leases that providers have passed to ``role_changed`` since the last call."""
         changed, self._changed_roles = self._changed_roles, set()
@@ -255,6 +261,9 @@ class AddressHooks:
                 )
                 await calls.call("recover_addresses", request)
                 self._recovered[type_] = instance
+                for lease in leases:
+                    if lease.assigned and lease.assigned.role:  # This plugin object has yet to see its link.
+                        request.role_changed(lease.id)
 
     def _providers(self) -> dict[str, PluginCalls]:
         return {

@@ -2,7 +2,7 @@
 
 That link may have the guest's MAC. After a single frame from the pod's kernel, the switches would send the guest's
 traffic to the wrong node. The address provider marks its addresses as ``shared``, and its hook ``is_standby`` answers
-whether the source pod still has them. The standby for a fixed address is another mechanism: see ``address_roles``.
+whether the source pod still has them. The standby for a fixed address is another mechanism: see ``roles``.
 """
 
 from loguru import logger
@@ -69,5 +69,5 @@ class MigrationTargets:
 
 
 def _is_migration_target(row: AllocationRow) -> bool:
-    """A link with a role has ``shared`` addresses too, but ``address_roles`` mutes it."""
+    """A link with a role may have ``shared`` addresses too, but the package ``roles`` mutes it."""
     return row.addresses is not None and row.addresses.shared and row.role is None and isinstance(row.target, Link)

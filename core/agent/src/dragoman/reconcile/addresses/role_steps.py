@@ -1,8 +1,9 @@
 """What a prepare and an attach do for a link with an ``AddressRole``, and the events about its role.
 
-``address_roles`` changes the role while the pod runs.
+The package ``roles`` changes the role while the pod runs.
 """
 
+from collections.abc import Mapping
 from dataclasses import replace
 
 from loguru import logger
@@ -22,10 +23,17 @@ async def muting_obstacle(context: EngineContext, row: AllocationRow) -> str:
     return await context.links.muting_obstacle()
 
 
-def with_role(row: AllocationRow, role: AddressRole | None, *, shared: bool) -> AllocationRow:
-    """Return the row of a link with another role."""
+def with_role(row: AllocationRow, role: AddressRole | None, *, is_unfinished: bool = False) -> AllocationRow:
+    """Return the row of a link with another role. An unfinished takeover is stored as ``shared``, as in 0.1.10."""
     assert row.addresses is not None
-    return replace(row, addresses=replace(row.addresses, role=role, shared=shared))
+    return replace(row, addresses=replace(row.addresses, role=role, shared=is_unfinished))
+
+
+def is_probe_off(row: AllocationRow) -> bool:
+    """Return whether a link's parameters or the source of its addresses turn the probe off."""
+    assert row.addresses is not None
+    written = row.parameters.get("detectConflicts")
+    return not (written or row.addresses.detect_conflicts) and (written is False or row.addresses.skips_probe)
 
 
 async def before_attach(context: EngineContext, row: AllocationRow) -> AllocationRow:
@@ -36,7 +44,7 @@ async def before_attach(context: EngineContext, row: AllocationRow) -> Allocatio
     awaits_first_probe = row.addresses.is_mac_unproven and row.safeguards and row.safeguards.probe
     if row.conflicts or awaits_first_probe:
         return row
-    row = with_role(row, AddressRole.UNCONFIRMED, shared=True)
+    row = with_role(row, AddressRole.UNCONFIRMED)
     context.ledger.put_allocations([row])
     await context.ledger.flush()
     return row
@@ -64,12 +72,28 @@ def report_standby(context: EngineContext, row: AllocationRow, attachment: Attac
     _report(context, row, attachment, "StandingBy", message)
 
 
-def report_active(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:
-    """Report that a pod's link has been unmuted. ``row`` has the former role."""
-    if row.role is AddressRole.UNCONFIRMED:
+def report_active(context: EngineContext, row: AllocationRow, attachment: AttachmentRow, *, is_takeover: bool) -> None:
+    """Report that a pod's link has been unmuted."""
+    if not is_takeover:
         _report(context, row, attachment, "AddressConfirmed", f"{row.interface} answers for {_addresses(row)} again")
     else:
         _report(context, row, attachment, "AddressTakenOver", f"{row.interface} answers for {_addresses(row)} now")
+
+
+def report_unmuted(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:
+    """Report that the rules of a muted link were changed. After the repair, only this shows that it happened."""
+    message = f"{row.title}: the nftables rules that mute {row.interface} were changed in the pod; repairing them; "
+    message += "if this recurs, stop the program that makes the change"
+    logger.bind(claim=row.claim.label, device=row.key.device, pod=attachment.sandbox.label).warning("{}", message)
+    context.events.enqueue(Event.on_pod(attachment.sandbox, "DeviceDrifted", message))
+
+
+def still_answered(row: AllocationRow, attachment: AttachmentRow, answers: Mapping[str, str]) -> Event:
+    """Return the event for a probe that was answered. ``answers`` has the MACs by address."""
+    address, mac = next(iter(answers.items()))
+    message = f"{row.title}: {row.interface} stays muted while {mac} answers for {address}"
+    message += "; if that is a pod on a node that is cut off, shut that node down"
+    return Event.on_pod(attachment.sandbox, "AddressStillAnswered", message)
 
 
 def _addresses(row: AllocationRow) -> str:
