@@ -1,11 +1,14 @@
 """The contract suite for address providers passes a correct provider and catches each kind of mistake."""
 
+import contextlib
 from dataclasses import replace
 
 import pytest
 
-from dragoman_hookspecs import AddressProvider, AssignedAddresses, DeviceError, hookimpl
-from dragoman_testkit.contract import AddressProviderContract
+from dragoman_hookspecs import AddressProvider, AddressRole, AssignedAddresses, DeviceError, RecoverAddresses, hookimpl
+from dragoman_testkit.bench import context
+from dragoman_testkit.contract import AddressProviderContract, Competitors
+from dragoman_testkit.contract.addresses import RunningProvider
 
 
 class Files:
@@ -103,6 +106,72 @@ class TestFiles(AddressProviderContract):
         self.descriptor = AddressProvider(type="files", settings_key="files", create=create)
         with pytest.raises(AssertionError, match="must not release the addresses of another node"):
             self.test_recovery_keeps_the_leases_of_other_nodes(restart, tmp_path_factory, settings, None)
+
+
+class Queue:
+    """One address for all leases. The oldest has it, and goes to the end once it is told to leave and is muted."""
+
+    def __init__(self, order, leaving):
+        self.order, self.leaving = order, leaving
+
+    @hookimpl
+    def recover_addresses(self, request):
+        self.role_changed = request.role_changed
+
+    @hookimpl
+    def assign_addresses(self, request):
+        self.order.append(request.lease.id)
+        role = AddressRole.STANDBY if self.order[1:] else AddressRole.ACTIVE
+        return AssignedAddresses(addresses=("192.0.2.1/24",), role=role)
+
+    @hookimpl
+    def release_addresses(self, request):
+        self.order.remove(request.lease.id)
+
+    @hookimpl
+    def choose_role(self, request):
+        lease = request.lease
+        if lease.id in self.leaving and self.is_muted(lease):
+            self.leaving.remove(lease.id)
+            self.order.append(self.order.pop(0))
+            self.role_changed(self.order[0])
+        is_holder = self.order[:1] == [lease.id] and lease.id not in self.leaving
+        return AddressRole.ACTIVE if is_holder else AddressRole.STANDBY
+
+    def is_muted(self, lease):
+        return lease.assigned.role is AddressRole.STANDBY
+
+
+class Hasty(Queue):
+    def is_muted(self, _lease):
+        return True
+
+
+class Generous(Queue):
+    @hookimpl
+    def choose_role(self):
+        return AddressRole.ACTIVE
+
+
+@pytest.mark.parametrize(
+    ("create", "rule"),
+    [(Queue, ""), (Hasty, "before a call has shown the holder as STANDBY"), (Generous, "must keep a standby muted")],
+)
+def test_a_provider_that_lets_two_links_answer_fails_with_the_rule(tmp_path, create, rule):
+    order, leaving = [], set()
+    descriptor = AddressProvider(type="queue", settings_key="queue", create=lambda *_: create(order, leaving))
+
+    def restart(leases):
+        provider = RunningProvider(descriptor, context(tmp_path), None, "one")
+        provider.call("recover_addresses", RecoverAddresses(leases=leases, role_changed=provider.woken.add))
+        return provider
+
+    holder, standby = restart([]).request(), restart([]).request()
+    competitors = Competitors(holder, standby, hand_over=lambda: leaving.add(holder.lease.id))
+    with pytest.raises(AssertionError, match=rule) if rule else contextlib.nullcontext():
+        AddressProviderContract().test_a_standby_becomes_active_only_once_the_holder_is_muted_or_gone(
+            restart, competitors
+        )
 
 
 def test_settings_that_are_no_fixture_are_refused():

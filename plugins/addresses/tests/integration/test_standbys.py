@@ -9,6 +9,7 @@ from dragoman_addresses.pool import _failover
 from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
 from dragoman_addresses.spec import addresses_of
 from dragoman_hookspecs import AddressHolder, AddressRole, ChooseRole, DeviceError
+from dragoman_testkit.contract import AddressProviderContract, Competitors
 
 from .fixed import LAN, RANGE, create, end, host, item, schedule
 from .world import PODS, Filtered, until
@@ -65,6 +66,25 @@ def test_a_holder_releases_only_after_its_link_is_muted_and_leaves_no_pod_its_ma
 
     until(lambda: old.wanted(STANDBY) and not reservation(world).holders, "it is released")
     assert reservation(world).mac != old.lease.assigned.mac
+
+
+@pytest.mark.parametrize("hands_over", [False, True])
+def test_the_provider_keeps_the_contract_for_roles(world, hands_over):
+    def restart(leases):
+        for provider in world.providers:
+            provider.call("stop")
+        woken = set()
+        provider = world.agent("a", *leases, role_changed=woken.add)
+        provider.woken = woken
+        return provider
+
+    def hand_over():
+        _failover.with_successor(reservation(world), new.pod_uid).write(world.api)
+
+    create(world, item(50))
+    old, new = request_of(world, "old", "a", "aaa"), request_of(world, "new", "a", "bbb")
+    competitors = Competitors(old, new, hand_over if hands_over else None)
+    AddressProviderContract().test_a_standby_becomes_active_only_once_the_holder_is_muted_or_gone(restart, competitors)
 
 
 def marked_holder(world, cluster):

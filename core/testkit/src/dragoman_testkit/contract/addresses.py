@@ -13,19 +13,22 @@ that one device of a claim has got.
 
 import contextlib
 import itertools
+import time
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
-from typing import ClassVar
+from typing import ClassVar, NamedTuple
 
 import pytest
 
 from dragoman_hookspecs import (
     AddressLease,
     AddressProvider,
+    AddressRole,
     Allocation,
     AssignAddresses,
     AssignedAddresses,
+    ChooseRole,
     Cluster,
     Context,
     Device,
@@ -37,9 +40,13 @@ from dragoman_hookspecs import (
     rules,
 )
 from dragoman_testkit.bench import Bench, durable
+from dragoman_testkit.waiting import until
 
 _CLAIM_NUMBERS = itertools.count()
 _OWN_ADDRESSES = "assign_addresses must give each lease addresses of its own, until the source is exhausted"
+_MAY_ANSWER = (AddressRole.ACTIVE, AddressRole.PERMANENT)
+_OBSERVED_SECONDS = 0.3
+"""For how long a standby must not become active, to show that it waits for the holder."""
 
 
 class BrokenRule(AssertionError):
@@ -66,11 +73,17 @@ class RunningProvider:
         self._node = context.node_name
         self._source = source
         self._bench = Bench(descriptor.create(context, settings), timeout)
+        self.woken: set[str] = set()
+        """The IDs that the provider has passed to ``role_changed``, if the contract suite has recovered it."""
         self.call("start", Start())
+
+    def has(self, hook: str) -> bool:
+        """Return whether the provider has a hook."""
+        return self._bench.has(hook)
 
     def call(self, hook: str, *request: object) -> object:
         """Call a hook if the provider has it."""
-        return self._bench.call(hook, *request) if self._bench.has(hook) else None
+        return self._bench.call(hook, *request) if self.has(hook) else None
 
     def request(self, source: str | None = None, namespace: str = "default") -> AssignAddresses:
         """Return the request for a new claim."""
@@ -108,6 +121,43 @@ class RunningProvider:
         self.call("release_addresses", ReleaseAddresses(lease=lease))
 
 
+class Competitors(NamedTuple):
+    """Two pods that ask for the same movable addresses. The first gets them, and the second stands by."""
+
+    holder: AssignAddresses
+    standby: AssignAddresses
+    hand_over: Callable[[], object] | None = None
+    """Makes the provider move the addresses to the standby while the holder runs, if it can do that."""
+
+
+class _Link(NamedTuple):
+    """A working link in a pod, as the agent reports it."""
+
+    request: AssignAddresses
+    lease: AddressLease
+
+    def report(self, provider: RunningProvider, role: AddressRole) -> object:
+        """Call ``choose_role`` for the link in this role, and return the answer."""
+        assert self.lease.assigned is not None
+        lease = replace(self.lease, assigned=replace(self.lease.assigned, role=role))
+        pod_name, pod_uid = self.request.pod_name, self.request.pod_uid
+        return provider.call(
+            "choose_role", ChooseRole(lease=lease, pod_name=pod_name, pod_uid=pod_uid, link_works=True)
+        )
+
+    def expect_standby(self, provider: RunningProvider) -> None:
+        """Fail unless the muted link gets the answer ``STANDBY``, and no other but None for a while."""
+        deadline, answers = time.monotonic() + _OBSERVED_SECONDS, set()
+
+        def is_observed() -> bool:
+            answers.add(self.report(provider, AddressRole.STANDBY))
+            if wrong := answers - {None, AddressRole.STANDBY}:
+                raise AssertionError(f"the standby got the answer {wrong.pop()}")
+            return AddressRole.STANDBY in answers and time.monotonic() > deadline
+
+        until(is_observed, "the standby gets an answer")
+
+
 def _hosts(leases: Sequence[AddressLease]) -> list[str]:
     """Return the leases' addresses without their prefix lengths."""
     return [address.partition("/")[0] for lease in leases if lease.assigned for address in lease.assigned.addresses]
@@ -126,6 +176,7 @@ class AddressProviderContract:
 
     ``source`` must serve exactly ``capacity`` leases (at least 3) and be empty at the start of each test. Override the
     fixtures ``settings`` and ``cluster`` as needed. A source that needs the pod's link (``needs_link``) is not covered.
+    For a provider with ``choose_role``, also override ``competitors``.
     """
 
     descriptor: ClassVar[AddressProvider]
@@ -135,7 +186,7 @@ class AddressProviderContract:
     def __init_subclass__(cls) -> None:
         super().__init_subclass__()
         # In the suite for managers ``settings`` is a plain method. Here pytest would only report a missing fixture.
-        for name in ("settings", "cluster"):
+        for name in ("settings", "cluster", "competitors"):
             if name in vars(cls) and not isinstance(vars(cls)[name], type(vars(AddressProviderContract)[name])):
                 raise TypeError(f"{cls.__name__}.{name} must be a method with the decorator @pytest.fixture")
 
@@ -150,6 +201,11 @@ class AddressProviderContract:
         return None
 
     @pytest.fixture
+    def competitors(self) -> Competitors:
+        """The requests of a holder and its standby, if the provider has ``choose_role``."""
+        pytest.skip("the suite has no fixture competitors, which a provider with choose_role needs")
+
+    @pytest.fixture
     def restart(self, tmp_path: Path, settings: object, cluster: Cluster | None) -> Iterator[Restart]:
         """A function that replaces the provider object and recovers it with the given leases."""
         context = _context("node-1", tmp_path, cluster)
@@ -159,7 +215,8 @@ class AddressProviderContract:
                 running.close()
                 provider = RunningProvider(self.descriptor, context, settings, self.source)
                 running.callback(provider.call, "stop")
-                provider.call("recover_addresses", RecoverAddresses(leases=tuple(leases), cluster=cluster))
+                known = RecoverAddresses(leases=tuple(leases), cluster=cluster, role_changed=provider.woken.add)
+                provider.call("recover_addresses", known)
                 return provider
 
             yield start
@@ -276,6 +333,50 @@ class AddressProviderContract:
             message = restart([]).refusal("no-such-source")
         with _rule("the error for an unknown source must name that source"):
             _expect_name("no-such-source", message)
+
+    def test_a_released_lease_gets_no_active_role(self, restart: Restart) -> None:
+        """A call that the agent began before the release can arrive after it."""
+        provider = restart([])
+        if not provider.has("choose_role"):
+            pytest.skip("the provider has no choose_role")
+        with _rule("choose_role must return None or STANDBY for a lease that was released"):
+            request = provider.request()
+            link = _Link(request, provider.assign(request))
+            provider.release(link.lease)
+            if (answer := link.report(provider, AddressRole.UNCONFIRMED)) not in (None, AddressRole.STANDBY):
+                raise AssertionError(f"it got the answer {answer}")
+
+    def test_a_standby_becomes_active_only_once_the_holder_is_muted_or_gone(
+        self, restart: Restart, competitors: Competitors
+    ) -> None:
+        """The agent unmutes a link on this answer, and asks again only when the provider wakes it."""
+        with _rule("assign_addresses must give a standby the holder's addresses, and the role STANDBY"):
+            provider = restart([])
+            holder, standby = (_Link(each, provider.assign(each)) for each in (competitors.holder, competitors.standby))
+            role = standby.lease.assigned and standby.lease.assigned.role
+            if (role, _hosts([standby.lease])) != (AddressRole.STANDBY, _hosts([holder.lease])):
+                raise AssertionError(f"it got {_hosts([standby.lease])} and the role {role}")
+        with _rule("choose_role must keep a standby muted while another lease is the holder, also after a restart"):
+            standby.expect_standby(provider)
+            provider = restart([holder.lease, standby.lease])
+            standby.expect_standby(provider)
+
+        if competitors.hand_over:
+            with _rule("choose_role must not move the addresses before a call has shown the holder as STANDBY"):
+                competitors.hand_over()
+                may_answer = (None, *_MAY_ANSWER)
+                until(
+                    lambda: holder.report(provider, AddressRole.ACTIVE) not in may_answer, "the holder is to be muted"
+                )
+                standby.expect_standby(provider)
+        with _rule("the provider must call role_changed for the standby, and make it active, once the holder has left"):
+            provider.woken.clear()
+            if competitors.hand_over:
+                holder.report(provider, AddressRole.STANDBY)
+            else:
+                provider.release(holder.lease)
+            until(lambda: standby.lease.id in provider.woken, "role_changed is called")
+            until(lambda: standby.report(provider, AddressRole.STANDBY) in _MAY_ANSWER, "the standby is to unmute")
 
 
 def _expect_name(source: str, message: str) -> None:
