@@ -15,7 +15,7 @@ from .fixed import LAN, RANGE, create, end, host, item, schedule
 from .world import PODS, Filtered, until
 
 ACTIVE, STANDBY, UNCONFIRMED = AddressRole.ACTIVE, AddressRole.STANDBY, AddressRole.UNCONFIRMED
-TAKEN = (ACTIVE, AddressRole.PERMANENT)
+PERMANENT = AddressRole.PERMANENT
 
 
 def request_of(world, name, node, revision, deployment="hub", app="hub"):
@@ -52,8 +52,8 @@ def test_one_of_several_standbys_takes_over_and_none_is_a_holder_before(world):
     assert [holder.pod for holder in reservation(world).holders] == ["old"]
 
     end(world, old.agent, old.lease)
-    until(lambda: ACTIVE in [pod.wanted() for pod in standbys], "one takes over")
-    (winner,) = (pod for pod in standbys if pod.wanted() is ACTIVE)
+    until(lambda: PERMANENT in [pod.wanted() for pod in standbys], "one takes over")
+    (winner,) = (pod for pod in standbys if pod.wanted() is PERMANENT)
     assert (reservation(world).mac, reservation(world).holders[0].lease) == (winner.lease.assigned.mac, winner.lease.id)
 
 
@@ -112,7 +112,7 @@ def test_a_successor_that_was_displaced_while_it_stored_its_role_is_not_answered
     old = Pod(world, world.agent("a"), "old", "a", "aaa")
     new = Pod(world, world.agent("b", cluster=cluster), "new", "b", "bbb")
     end(world, old.agent, old.lease)
-    until(lambda: new.wanted() in TAKEN, "it takes the reservation")
+    until(lambda: new.wanted() is PERMANENT, "it takes the reservation")
 
     is_reachable = threading.Event()
     cluster.before = lambda *_: is_reachable.wait(60)
@@ -155,7 +155,7 @@ def test_one_watch_serves_all_standbys_of_a_pool(world):
     for old, new in pairs:
         until(lambda new=new: new.wanted() is STANDBY, "it stands by")
         end(world, a, old.lease)
-        until(lambda new=new: new.wanted() in TAKEN, "it takes over")
+        until(lambda new=new: new.wanted() is PERMANENT, "it takes over")
     assert cluster.count("watch", f"{RESERVATIONS}?fieldSelector") == 1
 
 
@@ -181,8 +181,8 @@ def test_a_holder_without_failover_gets_a_role_for_one_move_and_the_successor_ke
 
     _failover.with_successor(reservation(world), new.request.pod_uid).write(world.api)
     until(lambda: old.lease.id in woken and old.wanted(None) is STANDBY, "the holder is to be muted")
-    until(lambda: old.wanted() and new.wanted() in TAKEN, "the address moves")
-    until(lambda: new.wanted(ACTIVE) is AddressRole.PERMANENT, "the new holder needs no role")
+    until(lambda: old.wanted() and new.wanted() is PERMANENT, "the address moves")
+    until(lambda: new.wanted(ACTIVE) is PERMANENT, "the new holder needs no role")
     assert _failover.read(reservation(world)) is None
 
 
@@ -239,18 +239,18 @@ def edit(world, **spec):
     world.api.update(LAN, body | {"spec": body["spec"] | spec})
 
 
-DUAL_STACK = [RANGE, {"cidr": "2001:db8::/64"}]
+DUAL_STACK = [RANGE, {"cidr": "2001:db8:2::/64"}]
 
 
 def test_the_update_after_an_item_has_got_a_second_family_finishes_with_both(world):
     create(world, item(50))
     old = Pod(world, world.agent("a"), "old", "a", "aaa")
-    edit(world, ranges=DUAL_STACK, fixed=[item(50) | {"addresses": ["203.0.113.50", "2001:db8::50"]}])
+    edit(world, ranges=DUAL_STACK, fixed=[item(50) | {"addresses": ["203.0.113.50", "2001:db8:2::50"]}])
     new = Pod(world, world.agent("b"), "new", "b", "bbb")
-    assert new.lease.assigned.addresses == ("203.0.113.50/24", "2001:db8::50/64")
+    assert new.lease.assigned.addresses == ("203.0.113.50/24", "2001:db8:2::50/64")
 
     end(world, old.agent, old.lease)
-    until(lambda: new.wanted() is ACTIVE, "it takes over")
+    until(lambda: new.wanted() is PERMANENT, "it takes over")
     until(lambda: reservation(world).addresses == addresses_of(new.lease.assigned), "both are reserved")
 
 
@@ -278,7 +278,7 @@ def test_a_standby_whose_address_is_neither_fixed_nor_reserved_stays_muted_and_i
     reservation(world).with_addresses(()).write(world.api)
 
     def told():
-        assert new.wanted() is not ACTIVE
+        assert new.wanted() in (None, STANDBY)
         events = world.api.list("/api/v1/namespaces/shop/events")
         return [each for each in events if each["reason"] == "StandbyOutdated"]
 

@@ -118,6 +118,8 @@ ROWS = {
     "an unconfirmed link becomes a standby": (FREE, link(UNCONFIRMED), {}, STANDBY, None, None),
     "a node is out of service": (FREE, link(ACTIVE), {"in_service": False}, STANDBY, None, None),
     "a standby takes it": (FREE, link(STANDBY), {"item_fails_over": True}, None, Write.TAKE, ACTIVE),
+    "a standby takes it for good": (FREE, link(STANDBY), {}, None, Write.TAKE, PERMANENT),
+    "a successor of one move": (_failover.released(HELD, "pod-uid"), link(STANDBY), {}, None, Write.TAKE, PERMANENT),
     "a standby has no carrier": (FREE, link(STANDBY, works=False), {}, STANDBY, None, None),
     "a standby's pod has ended": (FREE, link(STANDBY), {"own_pod": None}, STANDBY, None, None),
     "a standby's pod was replaced": (FREE, link(STANDBY), {"own_pod": replace(READY, uid="new")}, STANDBY, None, None),

@@ -179,10 +179,7 @@ def decide(stored: Reservation | None, lease: Lease, lookups: Lookups, now: floa
     if lease.report.role is AddressRole.STANDBY and lease.answer not in _UNMUTING:
         # A request that releases it may still be on its way. This write makes that fail.
         return _take(stored, lookups)
-    is_muted = lease.report.role in _MUTED
-    return Decision(
-        answer=AddressRole.ACTIVE if is_muted else _holders_role(stored, lookups), write=_address_repair(stored, lease)
-    )
+    return Decision(answer=_holders_role(stored, lookups), write=_address_repair(stored, lease))
 
 
 def changed(stored: Reservation | None, lease: Lease, write: Write, lookups: Lookups) -> Reservation:
@@ -258,13 +255,14 @@ def _when_able_to_take(
 
 
 def _take(reservation: Reservation, lookups: Lookups) -> Decision:
-    return Decision(write=Write.TAKE, answer_after_write=AddressRole.ACTIVE)
+    return Decision(write=Write.TAKE, answer_after_write=_holders_role(reservation, lookups))
 
 
 def _holders_role(reservation: Reservation, lookups: Lookups) -> AddressRole:
     """Return the answer for a link that holds the reservation, and is not to hand it over.
 
     With a role, a loss of carrier mutes a link, and only a running agent unmutes it. So only failover keeps the role.
+    Without failover no holder is ever displaced, so a link whose probe is turned off also takes over without one.
     """
     # The controller marks a reservation only once its holder has started, so the pool counts too.
     fails_over = _failover.fails_over(reservation) or lookups.fails_over(reservation)
