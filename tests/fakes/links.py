@@ -166,7 +166,12 @@ class MemoryLinks:
             self.take_out(link.identity)
 
     async def probe_early(
-        self, link: Link, parameters: Parameters, attempt: ProbeAttempt, gateways: Sequence[str]
+        self,
+        link: Link,
+        parameters: Parameters,
+        attempt: ProbeAttempt,
+        gateways: Sequence[str],
+        gives_up: Callable[[], bool],
     ) -> EarlyProbe | None:
         """Return None: these links carry no traffic."""
 
@@ -192,13 +197,20 @@ class MemoryLinks:
         return ()
 
     async def probe_muted(
-        self, netns: Netns, interface: str, addresses: Sequence[str], identity: str
+        self, netns: Netns, interface: str, addresses: Sequence[str], identity: str, *, urgent: bool
     ) -> dict[str, str]:
         """Return no answers."""
         return {}
 
     async def announce(
-        self, netns: Netns, interface: str, addresses: Sequence[str], identity: str, parameters: Parameters
+        self,
+        netns: Netns,
+        interface: str,
+        addresses: Sequence[str],
+        identity: str,
+        parameters: Parameters,
+        *,
+        urgent: bool,
     ) -> None:
         """Do nothing."""
 

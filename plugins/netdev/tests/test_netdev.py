@@ -11,7 +11,7 @@ from dragoman_kit.hardware.rdma import RdmaMover
 from dragoman_kit.host import identity
 from dragoman_kit.managers._companions import Companions
 from dragoman_kit.netlink import LinkInfo, Netlink
-from dragoman_kit.pod import _neighbours, probe_early
+from dragoman_kit.pod import _carrier, probe_early
 from dragoman_netdev import plugin
 from dragoman_netdev.discovery import discover
 from dragoman_netdev.settings import NamedSelector, NetdevSettings, Selector
@@ -48,7 +48,7 @@ class TestNetdev(ManagerContract):
             with Netlink() as netlink:
                 netlink.set_link(netlink.link("switch0").index, up=True)
 
-        monkeypatch.setattr(_neighbours, "time", SimpleNamespace(monotonic=time.monotonic, sleep=scan_and_connect))
+        monkeypatch.setattr(_carrier, "time", SimpleNamespace(monotonic=time.monotonic, sleep=scan_and_connect))
         link = Link(name="data0", identity=device.identity)
         parameters = Parameters(addresses=("192.0.2.9/24",), detect_conflicts=True)
         assert probe_early(link, parameters, ProbeAttempt(), gateways=(), host=HostPaths()) is EarlyProbe.SILENT

@@ -59,7 +59,7 @@ class Wire(MemoryLinks):
         self.muted, self.failing = set(), set()
         self.is_answered = False
         self.probe_seconds, self.announce_seconds = PROBE_SECONDS, 0
-        self.probed_at = []
+        self.probed_at, self.urgencies = [], []
         self.announced = None
         self.has_carrier, self._changes, self._event = True, [], asyncio.Event()
 
@@ -90,14 +90,16 @@ class Wire(MemoryLinks):
     async def find_unmuted(self, links):
         return [(netns, interface) for netns, interface in links if netns.path not in self.muted]
 
-    async def probe_muted(self, netns, interface, addresses, identity, **options):
+    async def probe_muted(self, netns, interface, addresses, identity, *, urgent):
         self._record("probe")
+        self.urgencies.append(("probe", urgent))
         self.probed_at.append(self._clock.monotonic())
         is_answered = self.is_answered
         await self._clock.sleep(self.probe_seconds)
         return {"192.0.2.50": OTHER_MAC} if is_answered else {}
 
-    async def announce(self, netns, interface, addresses, identity, parameters, **options):
+    async def announce(self, netns, interface, addresses, identity, parameters, *, urgent):
+        self.urgencies.append(("announce", urgent))
         await self._clock.sleep(self.announce_seconds)
         self._record("announce")
         self.announced = parameters

@@ -1,4 +1,4 @@
-"""The pacing of the probes during prepares, and how long their results count."""
+"""The turns of the probes during prepares, and how long their results count."""
 
 import asyncio
 from dataclasses import replace
@@ -7,8 +7,8 @@ import pytest
 
 from dragoman.model.allocations.records import AllocationKey, AllocationRow, ClaimRef
 from dragoman.model.allocations.states import AllocationState
-from dragoman.reconcile.early_probes import MAX_AGE, PARENT_ARP_LIMIT, EarlyProbes
-from dragoman_hookspecs import AssignedAddresses, Device, EarlyProbe, Safeguards
+from dragoman.reconcile.early_probes import MAX_AGE, PROBES_PER_PARENT, EarlyProbes
+from dragoman_hookspecs import AssignedAddresses, Device, DeviceError, EarlyProbe, Safeguards
 from tests.fakes.clock import VirtualClock
 
 
@@ -32,23 +32,21 @@ class Node:
     def __init__(self):
         self.clock = VirtualClock()
         self.probes = EarlyProbes(self.clock)
-        self.packets = []
+        self.budget = asyncio.Event()
+        self.budget.set()
+        self.probing = 0
 
     async def prepare(self, row, gives_up=lambda: False):
-        async def probe():
-            for _ in range(3):
-                self.packets.append(self.clock.monotonic())
-                await self.clock.sleep(0.025)
+        async def probe(has_given_up):
+            self.probing += 1
+            while not self.budget.is_set():
+                if has_given_up():
+                    raise DeviceError("it has given up")
+                await self.clock.sleep(0.1)
+            await self.clock.sleep(0.075)
             return EarlyProbe.SILENT
 
         await self.probes.run(row, probe, gives_up)
-
-    async def start(self, row, sandbox_seconds):
-        await self.prepare(row)
-        await self.clock.sleep(sandbox_seconds)
-        assert self.probes.result(row) is EarlyProbe.SILENT
-        self.packets.append(self.clock.monotonic())
-        self.probes.attached(row, has_probed=False)
 
     async def run(self, seconds, *work):
         tasks = [asyncio.create_task(each) for each in work]
@@ -57,22 +55,43 @@ class Node:
         await asyncio.gather(*tasks)
 
 
-@pytest.mark.parametrize("sandbox_seconds", [lambda _: 0, lambda _: 0.9, lambda number: 4.5 - number / 10])
-async def test_a_parents_peak_stays_below_that_of_probes_in_turn(sandbox_seconds):
+async def test_no_link_of_a_pod_waits_for_the_attach_of_the_others():
+    node, rows = Node(), [row(number) for number in range(1, 33)]
+    await node.run(0.5, *map(node.prepare, rows))
+    assert {node.probes.result(each) for each in rows} == {EarlyProbe.SILENT}
+
+
+async def test_only_ipv4_links_of_the_busy_parent_wait_for_a_turn_and_they_can_give_up():
+    node, late = Node(), row(50)
+    node.budget.clear()
+    ipv6 = replace(row(51), addresses=AssignedAddresses(addresses=("2001:db8::1/64",)))
+    others = [*map(row, range(1, PROBES_PER_PARENT + 2)), row(52, parent="eth2"), ipv6]
+    waiting = asyncio.gather(*map(node.prepare, others))
+    await node.run(0.1, node.prepare(late, gives_up=lambda: True))
+    assert node.probing == PROBES_PER_PARENT + 2
+
+    node.budget.set()
+    await node.clock.advance(1)
+    await waiting
+    assert (node.probing, node.probes.result(late)) == (len(others), None)
+
+
+async def test_a_probe_that_waits_for_the_budget_is_told_to_give_up():
     node = Node()
-    await node.run(15, *(node.start(row(number), sandbox_seconds(number)) for number in range(1, 41)))
+    node.budget.clear()
+    with pytest.raises(DeviceError, match="given up"):
+        await node.run(2, node.prepare(row(1), gives_up=lambda: node.clock.monotonic() > 1))
+    assert node.probes.result(row(1)) is None
 
-    peak = max(sum(start <= at < start + 1 for at in node.packets) for start in node.packets)
-    assert peak <= PARENT_ARP_LIMIT < 4 / 0.075
-    assert node.packets.count(node.packets[0]) > 1
 
-
-async def test_only_pods_of_the_busy_parent_wait_and_they_can_give_up():
-    node, other, late = Node(), row(50, parent="eth2"), row(51)
-    await node.run(0.1, *(node.prepare(row(number)) for number in range(1, 8)))
-    await node.run(0.1, node.prepare(late, gives_up=lambda: True), node.prepare(other))
-
-    assert (node.probes.result(other), node.probes.result(late)) == (EarlyProbe.SILENT, None)
+async def test_a_probe_has_no_result_if_another_pod_gets_the_address_meanwhile():
+    node = Node()
+    probing = asyncio.create_task(node.prepare(row(1)))
+    await node.clock.advance(0.05)
+    node.probes.attached(row(2, host=1))
+    await node.clock.advance(0.05)
+    await probing
+    assert node.probes.result(row(1)) is None
 
 
 async def test_a_result_counts_for_a_few_seconds_and_only_for_its_addresses():
@@ -95,5 +114,5 @@ async def test_a_result_counts_for_a_few_seconds_and_only_for_its_addresses():
 async def test_a_result_ends_when_another_pod_of_the_wire_gets_the_address(attached, expected):
     node = Node()
     await node.run(0.1, node.prepare(row(1)))
-    node.probes.attached(attached, has_probed=True)
+    node.probes.attached(attached)
     assert node.probes.result(row(1)) is expected

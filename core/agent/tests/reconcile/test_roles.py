@@ -287,3 +287,18 @@ async def test_a_provider_that_reports_no_changes_is_asked_every_few_seconds(sta
     standby.provider.set(ACTIVE)
     await standby.run(3.5)
     assert not standby.wire.muted
+
+
+async def test_only_a_takeovers_first_probe_and_its_announcement_skip_the_arp_budget(standby):
+    standby.wire.is_answered = True
+    standby.provider.set(ACTIVE)
+    await standby.run(0.4)
+    standby.wire.is_answered = False
+    await standby.run(2)
+    assert standby.wire.urgencies == [("probe", True), ("probe", False), ("announce", True)]
+
+    standby.wire.urgencies.clear()
+    standby.provider.reaches_server = False
+    standby.wire.set_carrier(False, True)
+    await standby.run(5)
+    assert standby.wire.urgencies == [("probe", False), ("announce", False)]

@@ -1,7 +1,9 @@
 """The probe of a link that is still on the host, on real packets."""
 
 import itertools
+import time
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
@@ -17,7 +19,8 @@ from dragoman_hookspecs import (
 )
 from dragoman_kit.host import identity
 from dragoman_kit.netlink import Netlink
-from dragoman_kit.pod import end_early_probes, move_in, snapshot
+from dragoman_kit.pod import _carrier, end_early_probes, move_in, snapshot
+from dragoman_testkit.waiting import until
 from tests.support.early_probes import check_free_address, check_taken_address, create_link, probe
 from tests.support.iproute import ip
 from tests.support.switches import neighbour
@@ -45,6 +48,31 @@ def test_the_wire_sees_one_probe_and_only_the_pods_mac(pod, kind, address, mac):
 @FAMILIES
 def test_a_machine_is_found(kind, address):
     check_taken_address(create_link(kind), address)
+
+
+@pytest.mark.parametrize("place", ["host", "pod"])
+def test_a_bridge_link_probes_only_once_its_port_forwards(pod, monkeypatch, place):
+    link, parameters = create_link("bridge"), Parameters(pod_if_name="net1", addresses=(ADDRESS,))
+    # A dormant port stays as any port is until the kernel's worker has seen its carrier.
+    ip("link set port mode dormant")
+    waking = SimpleNamespace(monotonic=time.monotonic, sleep=lambda _: ip("link set port state up"))
+    monkeypatch.setattr(_carrier, "time", waking)
+
+    with neighbour("switch") as requests:
+        if place == "host":
+            probe(link, parameters)
+        else:
+            move_in(snapshot(link), parameters, pod.netns, safeguards=Safeguards(probe=True))
+    assert sum(request.is_probe and request.address == "192.0.2.10" for request in requests) == 3
+
+
+def test_a_bridge_link_without_a_probe_announces_once_its_port_forwards(pod):
+    link = create_link("bridge")
+    ip("link set port mode dormant")
+    with neighbour("switch") as requests:
+        move_in(snapshot(link), Parameters(pod_if_name="net1", addresses=(ADDRESS,)), pod.netns)
+        ip("link set port state up")
+        until(lambda: any(request.address == "192.0.2.10" for request in requests), "the address is announced")
 
 
 def test_a_nic_of_the_host_probes_too(host, pod):

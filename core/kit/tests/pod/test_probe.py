@@ -7,7 +7,7 @@ import time
 
 import pytest
 
-from dragoman_hookspecs import AddressConflict, DeviceError, Link, Parameters, ProbeAttempt, ProbeUnfinished, Safeguards
+from dragoman_hookspecs import AddressConflict, Link, Parameters, ProbeAttempt, ProbeUnfinished, Safeguards
 from dragoman_kit.host import created_links, identity
 from dragoman_kit.pod import move_in, snapshot
 from tests.support.iproute import ip, wait_until_local
@@ -75,6 +75,15 @@ def test_a_switch_that_answers_only_broadcasts_is_no_conflict(attach, address, d
 
 
 @FAMILIES
+def test_a_switch_that_remembers_the_links_own_mac_is_no_conflict(attach, address):
+    def from_memory(request):
+        return Reply(STABLE) if request.address == bare(address) else None
+
+    with neighbour("switch", from_memory):
+        assert attach(address, mac=STABLE, attempt=LONG).ips == (address,)
+
+
+@FAMILIES
 @pytest.mark.variation
 def test_a_machine_is_found_behind_a_stale_cache_and_although_packets_are_lost(attach, address):
     to_machine = itertools.count(1)
@@ -95,17 +104,10 @@ def test_a_link_that_tries_one_address_after_another_stays_below_the_limit_of_ar
     taken = [f"192.0.2.{host}/24" for host in range(10, 14)]
     take(*taken)
     with neighbour("switch") as requests:
-        for address in (*taken, "192.0.2.14/24"):
-            while True:
-                try:
-                    attached = attach(address)
-                except AddressConflict:
-                    assert address in taken
-                except DeviceError as error:
-                    assert "switches limit the rate of ARP" in str(error)  # noqa: PT017 - it depends on the time
-                    time.sleep(0.1)
-                    continue
-                break
+        for address in taken:
+            with pytest.raises(AddressConflict):
+                attach(address)
+        attached = attach("192.0.2.14/24")
 
     assert attached.ips == ("192.0.2.14/24",)
     assert arp_peak(requests) < 15

@@ -60,6 +60,8 @@ class HostLinks:
         self._host = host or HostPaths()
         self._threads = DaemonThreads("links", threads)
         self._takeovers = DaemonThreads("takeovers", _TAKEOVER_THREADS)
+        # These may wait seconds for the ARP budget, which must not delay a takeover.
+        self._waiting_probes = DaemonThreads("repeats", _TAKEOVER_THREADS)
         self._probes = DaemonThreads("probes", _PROBE_THREADS)
         self._view = HostView()
         self._carriers = Carriers()
@@ -78,6 +80,7 @@ class HostLinks:
         """Let the threads exit after their current calls."""
         self._threads.close()
         self._takeovers.close()
+        self._waiting_probes.close()
         self._probes.close()
         self._carriers.close()
         self._view.close()
@@ -160,10 +163,17 @@ class HostLinks:
         await self._run(pod.delete_inside, link, namespace)
 
     async def probe_early(
-        self, link: Link, parameters: Parameters, attempt: ProbeAttempt, gateways: Sequence[str]
+        self,
+        link: Link,
+        parameters: Parameters,
+        attempt: ProbeAttempt,
+        gateways: Sequence[str],
+        gives_up: Callable[[], bool],
     ) -> EarlyProbe | None:
         """Probe on a link that is on the host; None if it cannot. Raises ``AddressConflict`` or ``DeviceError``."""
-        probe = partial(pod.probe_early, link, parameters, attempt, gateways=gateways, host=self._host)
+        probe = partial(
+            pod.probe_early, link, parameters, attempt, gateways=gateways, host=self._host, gives_up=gives_up
+        )
         return await self._probes.run(probe)
 
     async def set_muted(self, namespace: Netns, interface: str, *, muted: bool) -> None:
@@ -196,18 +206,28 @@ class HostLinks:
         return await self._run(self._muting_check.find_damaged, links)
 
     async def probe_muted(
-        self, namespace: Netns, interface: str, addresses: Sequence[str], identity: str
+        self, namespace: Netns, interface: str, addresses: Sequence[str], identity: str, *, urgent: bool
     ) -> Mapping[str, str]:
         """Return the MAC of each other machine that has one of a muted link's addresses. Raises ``DeviceError``."""
-        return await self._takeovers.run(partial(pod.probe_muted, namespace, interface, addresses, identity=identity))
+        probe = partial(pod.probe_muted, namespace, interface, addresses, identity=identity, urgent=urgent)
+        return await (self._takeovers if urgent else self._waiting_probes).run(probe)
 
     async def announce(
-        self, namespace: Netns, interface: str, addresses: Sequence[str], identity: str, parameters: Parameters
+        self,
+        namespace: Netns,
+        interface: str,
+        addresses: Sequence[str],
+        identity: str,
+        parameters: Parameters,
+        *,
+        urgent: bool,
     ) -> None:
         """Announce the addresses of a link that was muted, as its parameters say. Raises ``DeviceError``."""
         await self._run(pod.resume_notifications, namespace, interface, parameters, self._host.proc)
         addresses, router = pod.announced_addresses(parameters, addresses), pod.announces_as_router(parameters)
-        announce = partial(pod.announce_link, namespace, interface, addresses, identity=identity, router=router)
+        announce = partial(
+            pod.announce_link, namespace, interface, addresses, identity=identity, router=router, urgent=urgent
+        )
         await self._takeovers.run(announce)
 
     async def carriers(self, records: Mapping[str, Record], reread: Collection[str]) -> Mapping[str, Sequence[bool]]:

@@ -1,66 +1,40 @@
-"""Paces the probes that run during a prepare, and keeps their results for the attach.
+"""Runs the probes of prepares, and keeps their results for the attach.
 
 The runtime starts no other pod or container while it waits for the agent, whereas the kubelet prepares all pods at
 once. So a link probes at the end of its prepare. Its attach probes only if that result is missing or old, as after a
 restart, and therefore nothing here is stored.
 
-Probes that overlap could flood a switch's port. So each parent has a budget of ARP packets, and a probe waits until
-the budget has room for its requests and for the announcement at its attach. With one address for each pod::
-
-    0.0 s    seven pods take 4 packets each, and probe
-    0.3 s    they are attached, and announce their addresses
-    1.1 s    the requests are a second old, so five more pods probe
-    1.3 s    so are the announcements, and two more probe
+A probe's thread waits in the kit until its parent's ARP budget lets each packet leave. So only a few probes of a parent
+run at once, which leaves threads to the other parents, and finishes the first pods first.
 """
 
 import asyncio
+import contextlib
 import math
+import threading
 from collections import defaultdict
 from collections.abc import Awaitable, Callable
-from dataclasses import dataclass, field
 from ipaddress import ip_interface
-from typing import Final
+from typing import Final, NamedTuple
 
-from dragoman.aio.clock import Clock
+from dragoman.aio.clock import Clock, finished
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman_hookspecs import EarlyProbe
 
 MAX_AGE: Final = 5.0
 """Seconds for which a result counts."""
-PARENT_ARP_LIMIT: Final = 28
-"""ARP packets in a second. Probes that run one after another, as in the runtime's call, send up to 53."""
-_REQUESTS: Final = 3
-"""The packets of a silent probe for one address."""
-_WINDOW: Final = 1.0
+PROBES_PER_PARENT: Final = 9
+"""As many as the budget of a second serves."""
 _POLL: Final = 0.025
 
-
-@dataclass(slots=True)
-class _Charge:
-    """Packets that count against a parent's budget."""
-
-    packets: int
-    until: float = math.inf
+type Probe = Callable[[Callable[[], bool]], Awaitable[EarlyProbe | None]]
+"""Probes on a thread. Its argument tells that thread whether to give up waiting for the budget."""
 
 
-@dataclass(slots=True)
-class _Budget:
-    charges: list[_Charge] = field(default_factory=list)
-    queue: asyncio.Lock = field(default_factory=asyncio.Lock)
-
-    def left(self, now: float) -> int:
-        return PARENT_ARP_LIMIT - sum(charge.packets for charge in self.charges if charge.until > now)
-
-    def add(self, now: float, *charges: _Charge) -> None:
-        self.charges = [*(charge for charge in self.charges if charge.until > now), *charges]
-
-
-@dataclass(slots=True)
-class _Probe:
+class _Result(NamedTuple):
     row: AllocationRow
-    announcements: _Charge
-    """It lasts as long as the result."""
-    result: EarlyProbe | None = None
+    outcome: EarlyProbe | None
+    until: float
 
 
 class EarlyProbes:
@@ -68,54 +42,59 @@ class EarlyProbes:
 
     def __init__(self, clock: Clock) -> None:
         self._clock = clock
-        self._budgets: dict[str, _Budget] = defaultdict(_Budget)
-        self._probes: dict[AllocationKey, _Probe] = {}
+        self._turns: dict[str, asyncio.Semaphore] = defaultdict(lambda: asyncio.Semaphore(PROBES_PER_PARENT))
+        self._results: dict[AllocationKey, _Result] = {}
 
-    async def run(
-        self, row: AllocationRow, probe: Callable[[], Awaitable[EarlyProbe | None]], gives_up: Callable[[], bool]
-    ) -> None:
-        """Run a device's probe once its parent's budget allows, unless the caller ``gives_up`` before."""
-        clock, budget = self._clock, self._budgets[_parent(row)]
-        requests, announcements = _Charge(_REQUESTS * _weight(row)), _Charge(_weight(row))
-        async with budget.queue:
-            while budget.left(clock.monotonic()) < min(requests.packets + announcements.packets, PARENT_ARP_LIMIT):
-                if gives_up():
-                    return
-                await clock.sleep(_POLL)
-            budget.add(clock.monotonic(), requests, announcements)
+    async def run(self, row: AllocationRow, probe: Probe, gives_up: Callable[[], bool]) -> None:
+        """Run a device's probe. It stops waiting for its turn once the caller ``gives_up``."""
+        clock, has_started, has_given_up = self._clock, asyncio.Event(), threading.Event()
 
-        now = clock.monotonic()
-        self._probes = {key: other for key, other in self._probes.items() if other.announcements.until > now}
-        entry = self._probes[row.key] = _Probe(row, announcements)
+        async def probe_in_turn() -> None:
+            sends_arp = any(":" not in ip for ip in _ips(row))
+            async with self._turns[_parent(row)] if sends_arp else contextlib.nullcontext():
+                has_started.set()
+                await self._record(row, probe(has_given_up.is_set))
+
+        task = asyncio.create_task(probe_in_turn())
         try:
-            entry.result = await probe()
+            while not await finished(clock, _POLL, task):
+                if gives_up():
+                    if not has_started.is_set():
+                        return
+                    has_given_up.set()
+            task.result()
         finally:
-            requests.until = clock.monotonic() + _WINDOW
-            announcements.until = clock.monotonic() + (MAX_AGE if entry.result else 0)
-        if entry.result is None:  # The link has sent nothing.
-            requests.packets = 0
+            has_given_up.set()
+            task.cancel()
+
+    async def _record(self, row: AllocationRow, probe: Awaitable[EarlyProbe | None]) -> None:
+        now = self._clock.monotonic()
+        self._results = {key: result for key, result in self._results.items() if result.until > now}
+        # An attach that takes one of the addresses meanwhile removes this entry.
+        self._results[row.key] = _Result(row, None, math.inf)
+        try:
+            outcome = await probe
+        finally:
+            is_valid = self._results.pop(row.key, None) is not None
+        if is_valid:
+            self._results[row.key] = _Result(row, outcome, self._clock.monotonic() + MAX_AGE)
 
     def result(self, row: AllocationRow) -> EarlyProbe | None:
         """Return the result for a device's present addresses, unless it is too old."""
-        entry = self._probes.get(row.key)
-        if entry is None or entry.announcements.until <= self._clock.monotonic():
+        result = self._results.get(row.key)
+        if result is None or result.until <= self._clock.monotonic():
             return None
-        return entry.result if _ips(entry.row) == _ips(row) else None
+        return result.outcome if _ips(result.row) == _ips(row) else None
 
-    def attached(self, row: AllocationRow, *, has_probed: bool) -> None:
-        """Count the packets of an attach, and drop the results that the link's addresses have made wrong."""
-        now, ips = self._clock.monotonic(), _ips(row)
-        if own := self._probes.pop(row.key, None):
-            own.announcements.until = now
-        if ips and row.safeguards and row.safeguards.probe:
-            packets = _weight(row) * (1 + _REQUESTS * has_probed)
-            self._budgets[_parent(row)].add(now, _Charge(packets, now + _WINDOW))
-
+    def attached(self, row: AllocationRow) -> None:
+        """Drop a device's result, and those that its addresses have made wrong."""
+        self._results.pop(row.key, None)
+        ips = _ips(row)
         # Pools of different wires may well have the same range.
         is_static = bool(row.parameters.get("addresses"))
-        for key, other in list(self._probes.items()):
-            if ips & _ips(other.row) and (is_static or _wire(other.row) == _wire(row)):
-                del self._probes[key]
+        for key, other in list(self._results.items()):
+            if ips & _ips(other.row) and (is_static or wire_of(other.row) == wire_of(row)):
+                del self._results[key]
 
 
 def _ips(row: AllocationRow) -> set[str]:
@@ -123,15 +102,11 @@ def _ips(row: AllocationRow) -> set[str]:
     return {str(ip_interface(address).ip) for address in addresses}
 
 
-def _weight(row: AllocationRow) -> int:
-    """Return the number of IPv4 addresses. A link without any is paced like one with a single address."""
-    return max(sum(":" not in ip for ip in _ips(row)), 1)
-
-
 def _parent(row: AllocationRow) -> str:
     attributes = row.device.attributes
     return str(attributes.get("parentIfName") or attributes.get("pfName") or row.key.device)
 
 
-def _wire(row: AllocationRow) -> tuple[str, object]:
+def wire_of(row: AllocationRow) -> tuple[str, object]:
+    """Return a device's parent and VLAN."""
     return _parent(row), row.parameters.get("vlan") or row.device.attributes.get("vlan")

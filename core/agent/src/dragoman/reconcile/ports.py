@@ -137,9 +137,18 @@ class Links(Protocol):
         """Delete a link that was created in a pod, if it is still there."""
 
     async def probe_early(
-        self, link: Link, parameters: Parameters, attempt: ProbeAttempt, gateways: Sequence[str], /
+        self,
+        link: Link,
+        parameters: Parameters,
+        attempt: ProbeAttempt,
+        gateways: Sequence[str],
+        gives_up: Callable[[], bool],
+        /,
     ) -> EarlyProbe | None:
-        """Probe on a link that is on the host; None if it cannot. Raises ``AddressConflict``."""
+        """Probe on a link that is on the host; None if it cannot. Raises ``AddressConflict``.
+
+        ``gives_up`` is called from another thread, while the probe waits for the ARP budget.
+        """
 
     async def set_muted(self, netns: Netns, interface: str, /, *, muted: bool) -> None:
         """Keep a pod's kernel from sending on the link of this name, or let it send again."""
@@ -160,14 +169,25 @@ class Links(Protocol):
         """Return those of some muted links, each a namespace and a name, whose rules are gone or changed."""
 
     async def probe_muted(
-        self, netns: Netns, interface: str, addresses: Sequence[str], identity: str, /
+        self, netns: Netns, interface: str, addresses: Sequence[str], identity: str, /, *, urgent: bool
     ) -> Mapping[str, str]:
-        """Return the MAC of each other machine that answers for one of a muted link's addresses."""
+        """Return the MAC of each other machine that answers for one of a muted link's addresses.
+
+        ``urgent`` marks a takeover's first probe, whose broadcasts do not wait for the ARP budget.
+        """
 
     async def announce(
-        self, netns: Netns, interface: str, addresses: Sequence[str], identity: str, parameters: Parameters, /
+        self,
+        netns: Netns,
+        interface: str,
+        addresses: Sequence[str],
+        identity: str,
+        parameters: Parameters,
+        /,
+        *,
+        urgent: bool,
     ) -> None:
-        """Announce the addresses of a link that was muted, as its parameters say."""
+        """Announce the addresses of a link that was muted, as its parameters say, and at once if ``urgent``."""
 
     async def carriers(self, records: Mapping[str, Record], reread: Collection[str], /) -> Mapping[str, Sequence[bool]]:
         """Return whether attached links have had carrier since the last call, oldest state first.

@@ -31,7 +31,6 @@ from dragoman_hookspecs import (
     ContainerEdits,
     DeviceError,
     DragomanError,
-    EarlyProbe,
     Link,
     LinkMissing,
     ProbeUnfinished,
@@ -119,13 +118,12 @@ class TakenAddresses:
             raise conflict
 
         early_probes = self._context.early_probes
-        early = early_probes.result(row)
         if row.conflicts:
             await self._attach_after_conflict(row, sandbox, progress, check_names=check_names)
         else:
-            attempt = replace(probe_attempt(row), early=early)
+            attempt = replace(probe_attempt(row), early=early_probes.result(row))
             await attachment_steps.attach(self._context, row, sandbox, attempt, check_names=check_names)
-        early_probes.attached(row, has_probed=early is not EarlyProbe.SILENT)
+        early_probes.attached(row)
 
     async def _attach_after_conflict(
         self, row: AllocationRow, sandbox: Sandbox, progress: _Progress, *, check_names: bool

@@ -12,7 +12,7 @@ from typing import Any
 
 from dragoman_kit.netlink import nlattr, wire
 
-_IFF_UP, _IFF_LOWER_UP = 0x1, 0x10000
+_IFF_UP, _IFF_RUNNING, _IFF_LOWER_UP = 0x1, 0x40, 0x10000
 
 # if_link.h
 _LINKINFO, _AF_SPEC, _XDP, _PROP_LIST = 18, 26, 43, 52
@@ -99,6 +99,8 @@ class LinkInfo:
     """The mode and id of each XDP program. Comparisons ignore it."""
     vxlan_local: str | None = None
     """The address from which a VXLAN link sends, if it has a fixed one."""
+    running: bool = field(default=False, compare=False)
+    """Whether it is operational, which follows a moment after its carrier. Comparisons ignore it."""
 
 
 class ListingParser:
@@ -140,6 +142,7 @@ def _parse(index: int, flags: int, types: tuple[int, ...], values: tuple[bytes, 
         up=bool(flags & _IFF_UP),
         flags=flags & SETTABLE_FLAGS,
         carrier=bool(flags & _IFF_LOWER_UP),
+        running=bool(flags & _IFF_RUNNING),
         lower=lower if namespace is None else None,
         lower_elsewhere=(namespace, lower) if lower and namespace is not None else None,
         **decoded,

@@ -10,9 +10,12 @@ from collections.abc import Sequence
 
 from dragoman_hookspecs import AddressConflict, EarlyProbe, Netns, ProbeAttempt
 from dragoman_kit import netns
+from dragoman_kit.host.identity import identify
 from dragoman_kit.netlink import LinkInfo, Netlink, _configure, nlattr, wire
-from dragoman_kit.pod import _neighbours, _probe_history
-from dragoman_kit.pod._holders import Holder, HolderSearch, Interface
+from dragoman_kit.pod import _arp_budget, _carrier, _neighbours
+from dragoman_kit.pod._arp_budget import Account
+from dragoman_kit.pod._arp_schedule import Priority
+from dragoman_kit.pod._holders import Holder, HolderSearch, Interface, recent_samples
 
 _log = logging.getLogger(__name__)
 
@@ -20,6 +23,8 @@ _ROUND_SECONDS = 0.025
 """How long each round of requests waits. Wired hosts answer within milliseconds, and a pod is waiting."""
 _VIRTUAL_CARRIER_SECONDS = 0.3
 """How long to wait for the carrier of a link that is not hardware, and so has no speed to negotiate."""
+_BUDGET_SECONDS = 5.0
+"""How long a probe inside a hook may wait for the ARP budget, which is well within the hook's timeout."""
 IFF_NOARP = 0x80
 _RTM_GETLINK, _IFLA_LINKINFO, _ATTRIBUTES_OFFSET = 18, 18, 32
 
@@ -50,15 +55,19 @@ def carrier_timeout(link: LinkInfo, attempt: ProbeAttempt, *, required: bool) ->
     if attempt.early is EarlyProbe.NO_CARRIER:
         return 0
     is_awaited_hardware = link.kind is None and attempt.waits_for_hardware
-    return _neighbours.CARRIER_SECONDS if required or is_awaited_hardware else _VIRTUAL_CARRIER_SECONDS
+    return _carrier.CARRIER_SECONDS if required or is_awaited_hardware else _VIRTUAL_CARRIER_SECONDS
+
+
+def account_in_hook(target: Netns, link: LinkInfo, identity: str) -> Account:
+    """Return the account of a probe for which a hook waits."""
+    gives_up = _arp_budget.after(_BUDGET_SECONDS)
+    return Account(target=target, link=link, identity=identity, priority=Priority.ATTACH, gives_up=gives_up)
 
 
 def probe(
-    target: Netns,
-    link: LinkInfo,
+    account: Account,
     addresses: Sequence[str],
     *,
-    identity: str,
     host_link: int | None,
     required: bool,
     likely_routers: Sequence[Interface] = (),
@@ -66,15 +75,16 @@ def probe(
 ) -> None:
     """Check that no other machine uses one of the addresses, which have prefix lengths. Raises ``AddressConflict``.
 
-    The probes leave through ``link`` in ``target``, or through ``host_link`` in the calling thread's namespace.
+    The probes leave through the account's link, or through ``host_link`` in the calling thread's namespace.
     ``required`` makes it a long probe, which raises ``DeviceError`` or ``OSError`` if the link cannot probe.
-    Otherwise such a link goes without. Any probe raises ``DeviceError`` if the link with this ``identity`` has just
-    sent too many packets. ``likely_routers`` are as in ``HolderSearch``.
+    Otherwise such a link goes without. Any probe raises ``DeviceError`` if the account gives up waiting.
+    ``likely_routers`` are as in ``HolderSearch``.
     """
+    target, link = account.target, account.link
     refuse_node_addresses(link, addresses, host_link)
 
     sender_netns, index = (netns.own(), host_link) if host_link else (target, link.index)
-    sender = _neighbours.wait_for_carrier(sender_netns, index, carrier_seconds)
+    sender = _carrier.wait_for_carrier(sender_netns, index, carrier_seconds)
     if required:
         sender = _neighbours.require_ethernet(sender)
     elif sender is None:
@@ -82,10 +92,10 @@ def probe(
         return
 
     try:
-        with _neighbours.resolver(sender_netns, sender, addresses) as resolver:
+        with _neighbours.resolver(sender_netns, sender, _neighbours.versions_of(addresses), account) as resolver:
             holders = HolderSearch(
                 resolver=resolver,
-                history=_probe_history.of(identity),
+                samples=recent_samples(account.identity),
                 addresses=[ipaddress.ip_interface(address) for address in addresses],
                 round_seconds=_neighbours.ROUND_SECONDS if required else _ROUND_SECONDS,
                 own_macs=(sender.mac, link.mac),
@@ -110,10 +120,12 @@ def conflicts_on_host(link: LinkInfo, addresses: Sequence[str], gateways: Sequen
     """
     interfaces = [ipaddress.ip_interface(address) for address in addresses]
     named = [address for address in interfaces if address.ip in map(ipaddress.ip_address, gateways)]
-    with _neighbours.resolver(netns.own(), link, addresses) as resolver:
+    host = netns.own()
+    account = account_in_hook(host, link, identify(link))
+    with _neighbours.resolver(host, link, _neighbours.versions_of(addresses), account) as resolver:
         holders = HolderSearch(
             resolver=resolver,
-            history=_probe_history.ProbeHistory(),
+            samples={},
             addresses=interfaces,
             round_seconds=_neighbours.ROUND_SECONDS,
             own_macs=(link.mac,),

@@ -7,7 +7,7 @@ ARP and IPv6, so that the node neither answers nor configures itself on it. Mean
 
 import contextlib
 import errno
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 
@@ -15,7 +15,8 @@ from dragoman_hookspecs import EarlyProbe, HostPaths, Link, Parameters, ProbeAtt
 from dragoman_kit import netns
 from dragoman_kit.host import host_links, identity
 from dragoman_kit.netlink import LinkInfo, Netlink, step, sysctl
-from dragoman_kit.pod import _conflicts, _neighbours
+from dragoman_kit.pod import _arp_budget, _carrier, _conflicts
+from dragoman_kit.pod._arp_schedule import Priority
 
 _KINDS = frozenset({None, "macvlan", "ipvlan", "vlan", "veth"})
 """The kinds of link that reach the same wire from the host as from a pod. Hardware has no kind."""
@@ -24,11 +25,17 @@ _PROBING, _PROBING_WITH_IPV6_PAUSED = 0x64727000, 0x64727001
 
 
 def probe_early(
-    target: Link, parameters: Parameters, attempt: ProbeAttempt, *, gateways: Sequence[str], host: HostPaths
+    target: Link,
+    parameters: Parameters,
+    attempt: ProbeAttempt,
+    *,
+    gateways: Sequence[str],
+    host: HostPaths,
+    gives_up: Callable[[], bool] = _arp_budget.never,
 ) -> EarlyProbe | None:
     """Probe as ``move_in`` would, and return the result, or None if the link can do that only in its pod.
 
-    Raises ``AddressConflict``, or ``DeviceError`` if the probe has failed.
+    Raises ``AddressConflict``, or ``DeviceError`` if the probe has failed or ``gives_up`` waiting for the ARP budget.
     """
     with step(f"detect address conflicts on link {target.name}"), Netlink() as netlink, contextlib.ExitStack() as stack:
         link = netlink.link(target.name)
@@ -46,19 +53,24 @@ def probe_early(
 
         sender = host_link or link.index
         timeout = _conflicts.carrier_timeout(link, attempt, required=parameters.detect_conflicts)
-        if not _neighbours.wait_for_carrier(netns.own(), sender, timeout):
+        if not _carrier.wait_for_carrier(netns.own(), sender, timeout):
             return EarlyProbe.NO_CARRIER
 
-        _conflicts.probe(
-            netns.own(),
-            replace(link, mac=mac),
-            attempt.addresses or parameters.addresses,
+        account = _arp_budget.Account(
+            target=netns.own(),
+            link=replace(link, mac=mac),
             identity=target.identity,
+            priority=Priority.PREPARE,
+            gives_up=gives_up,
+        )
+        _conflicts.probe(
+            account,
+            attempt.addresses or parameters.addresses,
             host_link=host_link,
             required=parameters.detect_conflicts,
             likely_routers=_conflicts.unnamed_routers(attempt.drawn, gateways),
         )
-        if not _neighbours.wait_for_carrier(netns.own(), sender, 0):
+        if not _carrier.wait_for_carrier(netns.own(), sender, 0):
             raise OSError(errno.ENOLINK, "it has lost its carrier")
         return EarlyProbe.SILENT
 

@@ -16,21 +16,22 @@ For example, with 192.0.2.5/24::
 """
 
 import random
+import threading
+import time
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
-from ipaddress import IPv4Interface, IPv6Interface, ip_address
+from ipaddress import IPv4Interface, IPv4Network, IPv6Interface, IPv6Network, ip_address
 from typing import NamedTuple
 
-from dragoman_hookspecs import DeviceError
+from dragoman_kit.pod._arp_schedule import LINK_LIMIT
 from dragoman_kit.pod._neighbours import ROUNDS, Answer, Ip, Resolver
-from dragoman_kit.pod._probe_history import ARP_LIMIT, ProbeHistory, Sample
 
 _SAMPLE_SIZE = 6
 """How many other addresses tell a proxy from a machine with several addresses."""
 _MAX_MACS = 4
 """How many of the MACs that answer for one address are checked."""
-_LEAST_PACKETS = ROUNDS + 3
-"""The ARP packets that an address needs besides the sample: the broadcasts, two unicasts and the announcement."""
+_SAMPLE_SECONDS = 5.0
+"""For how long a link's samples are kept. Short, because lost answers can make a proxy look like a machine."""
 
 type Interface = IPv4Interface | IPv6Interface
 
@@ -40,6 +41,28 @@ class Holder(NamedTuple):
 
     mac: str
     is_proxy: bool = False
+
+
+class Sample(NamedTuple):
+    """Some addresses of a subnet, and who has answered for them."""
+
+    addresses: list[str]
+    answers: set[Answer]
+
+
+type Samples = dict[IPv4Network | IPv6Network, Sample]
+
+_samples_lock = threading.Lock()
+_samples: dict[str, tuple[float, Samples]] = {}
+
+
+def recent_samples(identity: str) -> Samples:
+    """Return the samples of the link with this identity, which outlive an attach that meets a taken address."""
+    with _samples_lock:
+        now = time.monotonic()
+        for old in [key for key, (began_at, _) in _samples.items() if now - began_at > _SAMPLE_SECONDS]:
+            del _samples[old]
+        return _samples.setdefault(identity, (now, {}))[1]
 
 
 @dataclass(slots=True)
@@ -72,7 +95,7 @@ class HolderSearch:
     """One probe for the addresses of a link."""
 
     resolver: Resolver
-    history: ProbeHistory
+    samples: Samples
     addresses: Sequence[Interface]
     round_seconds: float
     own_macs: Collection[str | None]
@@ -83,59 +106,33 @@ class HolderSearch:
     def run(self) -> dict[str, Holder]:
         """Return the holder of each address that has one.
 
-        Raises ``OSError``, or ``DeviceError`` if the link has to wait before it sends more.
+        Raises ``OSError``, or ``DeviceError`` if the resolver gives up waiting for the ARP budget.
         """
-        self._check_rate()
         answers = self._ask()
-
-        holders: dict[str, Holder] = {}
-        for address in self.addresses:
-            if holders and self._lacks_packets_for_sample(address):
-                continue  # The link cannot start anyway, and its next attempt probes for this address again.
-            if holder := self._holder(address, answers):
-                holders[str(address.ip)] = holder
-        return holders
-
-    def may_start(self) -> bool:
-        """Return whether the limit on ARP leaves enough packets for this probe and its announcements."""
-        needed = self._ipv4_count() * _LEAST_PACKETS + self._sample_packets()
-        return self.history.arp_left() >= min(needed, ARP_LIMIT)
-
-    def _check_rate(self) -> None:
-        if not self.may_start():
-            ips = " and ".join(str(address.ip) for address in self.addresses)
-            raise DeviceError(f"{ips} is probed at the next attempt, because switches limit the rate of ARP")
+        holders = {str(address.ip): self._holder(address, answers) for address in self.addresses}
+        return {address: holder for address, holder in holders.items() if holder}
 
     def _ask(self) -> _Answers:
-        # Each address needs an announcement too, so a link with many gets fewer rounds.
-        packets_per_address = ARP_LIMIT // max(self._ipv4_count(), 1)
+        # Each address needs an announcement too, so a link with many gets fewer rounds, instead of a wait.
+        packets_per_address = LINK_LIMIT // max(sum(address.version == 4 for address in self.addresses), 1)
         broadcasts = min(max(packets_per_address - 1, 1), ROUNDS)
         answers = _Answers()
         round_ = 0
         while round_ < ROUNDS or answers.awaited(round_):
             for address in self.addresses:
                 if round_ < broadcasts and not _macs(answers.first_unicast, address.ip):
-                    self._send(address.ip)
+                    self.resolver.request(address.ip)
                     answers.last_broadcast[str(address.ip)] = round_
 
             for answer, first in answers.awaited(round_).items():
-                if round_ == first or (round_ > first and self._may_repeat(answer)):
-                    self._send(ip_address(answer.address), to=answer.mac)
+                if round_ >= first:
+                    self.resolver.request(ip_address(answer.address), to=answer.mac, is_follow_up=True)
 
             for answer in sorted(self.resolver.listen(self.round_seconds)):
                 if answer.mac not in self.own_macs:
                     answers.add(answer, round_)
             round_ += 1
         return answers
-
-    def _may_repeat(self, answer: Answer) -> bool:
-        """Return whether another unicast leaves enough ARP packets for the sample and the announcements."""
-        is_ipv6 = ip_address(answer.address).version == 6
-        return is_ipv6 or self.history.arp_left() > self._sample_packets() + self._ipv4_count()
-
-    def _lacks_packets_for_sample(self, address: Interface) -> bool:
-        is_unsampled = address.version == 4 and address.network not in self.history.samples
-        return is_unsampled and self.history.arp_left() < _SAMPLE_SIZE
 
     def _holder(self, address: Interface, answers: _Answers) -> Holder | None:
         machines = _macs(answers.confirmed, address.ip)
@@ -150,35 +147,23 @@ class HolderSearch:
 
     def _proxies(self, address: Interface, macs: set[str]) -> set[str]:
         """Return those of the MACs that answer for every address. A subnet is sampled once, and only if needed."""
-        samples = self.history.samples
+        samples = self.samples
 
         def known_proxies() -> set[str]:
             of_family = [sample for subnet, sample in samples.items() if subnet.version == address.version]
             return {mac for mac in macs if any(_is_proxy(mac, sample) for sample in of_family)}
 
         if address.network not in samples and known_proxies() != macs:
-            sample = samples[address.network] = Sample(_other_addresses(address), set())
+            sample = Sample(_other_addresses(address), set())
             for other in sample.addresses:
-                self._send(ip_address(other))
+                self.resolver.request(ip_address(other), is_follow_up=True)
+            samples[address.network] = sample  # Not earlier, since the wait for the budget may end the probe.
             for _ in range(ROUNDS):
                 answers = self.resolver.listen(self.round_seconds)
                 sample.answers.update(answer for answer in answers if answer.address in sample.addresses)
                 if known_proxies() == macs:
                     break
         return known_proxies()
-
-    def _send(self, ip: Ip, to: str | None = None) -> None:
-        if ip.version == 4:
-            self.history.record_arp()
-        self.resolver.request(ip, to=to)
-
-    def _ipv4_count(self) -> int:
-        return sum(address.version == 4 for address in self.addresses)
-
-    def _sample_packets(self) -> int:
-        """Return how many ARP packets a sample may still need."""
-        subnets = (address.network for address in self.addresses if address.version == 4)
-        return _SAMPLE_SIZE if any(subnet not in self.history.samples for subnet in subnets) else 0
 
 
 def _macs(answers: Collection[Answer], ip: Ip) -> list[str]:

@@ -64,13 +64,15 @@ class PacketSocket:
         """Mark the packets that this socket sends, so that nftables can recognize them."""
         self._socket.setsockopt(socket.SOL_SOCKET, socket.SO_MARK, mark)
 
-    def send(self, payload: bytes, mac: bytes) -> None:
-        """Send a packet. One that the link drops counts as lost on the wire."""
+    def send(self, payload: bytes, mac: bytes) -> bool:
+        """Send a packet, and return False if the link has dropped it."""
         try:
             self._socket.sendto(payload, (self._name, self.protocol, 0, 0, mac))
         except OSError as error:
             if error.errno not in (errno.ENOBUFS, errno.EAGAIN):
                 raise
+            return False
+        return True
 
     def read(self) -> tuple[bytes, bytes] | None:
         """Return a waiting packet and its sender's MAC; None if it was for another VLAN or host."""
@@ -99,9 +101,9 @@ class PortSocket(PacketSocket):
         self.protocol = protocol
         self.mac = mac
 
-    def send(self, payload: bytes, mac: bytes) -> None:
+    def send(self, payload: bytes, mac: bytes) -> bool:
         """Send a packet from the host's MAC, since a spoof check or a switch may drop any other."""
-        super().send(mac + self.mac + self.protocol.to_bytes(2) + payload, mac)
+        return super().send(mac + self.mac + self.protocol.to_bytes(2) + payload, mac)
 
     def read(self) -> tuple[bytes, bytes] | None:
         """Return a waiting packet and its sender's MAC; None if it was for another host."""

@@ -30,10 +30,11 @@ from dragoman_kit.host import _lifetimes, tags
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure, _ebpf, step, sysctl
 from dragoman_kit.netlink._link_snapshot import LinkSnapshot
 from dragoman_kit.netlink._linkinfo import OFFLOAD_SIZES
-from dragoman_kit.pod import _conflicts, _inherited, _muting, _neighbours, _probe_history, _shaping, _source_selection
+from dragoman_kit.pod import _carrier, _conflicts, _inherited, _muting, _neighbours, _shaping, _source_selection
 from dragoman_kit.pod._dhcp.lease_file import LeasedLink
 from dragoman_kit.pod._dhcp.leases import Leases
 from dragoman_kit.pod._link_routing import LinkRouting, of_ipv6
+from dragoman_kit.pod._notifications import announced_addresses, announces_as_router
 from dragoman_kit.pod._routing import numbers, owners, subnets
 from dragoman_kit.pod._routing.written import join_vrf
 
@@ -281,10 +282,8 @@ class PodLink:
             return
         with step(f"detect address conflicts on link {self.link.name}"):
             _conflicts.probe(
-                self.target,
-                self.link,
+                _conflicts.account_in_hook(self.target, self.link, self.snapshot["identity"]),
                 attempt.addresses or self.parameters.addresses,
-                identity=self.snapshot["identity"],
                 host_link=self.probe_on,
                 required=required,
                 likely_routers=_conflicts.unnamed_routers(attempt.drawn, self.gateways),
@@ -363,6 +362,7 @@ class PodLink:
             host_name=self._host_name(),
         )
         with step(f"get an address for link {self.link.name}"):
+            _carrier.wait_for_carrier(self.target, self.link.index, 0)  # A lost first request costs seconds.
             leases.acquire(leased)
 
     def _host_name(self) -> str:
@@ -374,32 +374,22 @@ class PodLink:
         return self.pod_name[:_MAX_HOST_NAME].rstrip("-.")
 
     def _announce(self, addresses: Sequence[Entry], *, was_probed: bool) -> None:
-        """Announce the addresses to the neighbours in the two cases in which the kernel has not done so.
+        """Announce the addresses to the neighbours where the kernel's own announcement is missing or lost.
 
-        The kernel announces only at the moment when the link comes up. First case: the addresses were added later,
-        after a conflict probe, and are announced as soon as the limit on ARP allows. Second case: hardware (a link
-        without a ``kind``) has no carrier yet at that moment, so its addresses are announced once it has carrier.
+        The kernel announces only at the moment when the link comes up. Probed addresses are added later than that.
+        Hardware (a link without a ``kind``) has no carrier yet, and a bridge's port may not forward yet.
         """
-        is_hardware = self.link.kind is None
-        if self.safeguards.muted or not (was_probed or is_hardware) or not _neighbours.is_ethernet(self.link):
+        may_be_lost = was_probed or self.link.kind in (None, "veth")
+        if self.safeguards.muted or not may_be_lost or not _neighbours.is_ethernet(self.link):
             return
 
-        # The claim's sysctls can turn the announcements off for a family.
-        ipv4, ipv6 = self.parameters.interface_sysctl_ipv4, self.parameters.interface_sysctl_ipv6
-        notify = {socket.AF_INET: ipv4.get("arp_notify"), socket.AF_INET6: ipv6.get("ndisc_notify")}
-        ips = [entry["local"] for entry in addresses if notify[entry["family"]] != "0"]
-        router = self.parameters.forwarding or ipv6.get("forwarding", "0") != "0"
-
-        arp_packets = sum(":" not in ip for ip in ips)
-        delay = _probe_history.of(self.snapshot["identity"]).delay_for(arp_packets)
-        # A bridge's port drops frames just after a change of carrier.
-        is_settled = not (self.link.kind == "veth" and self._has_probed_early())
-        may_send_now = was_probed and is_settled and not delay
-        if may_send_now and (self.netlink.link_at(self.link.index) or self.link).carrier:
+        ips = announced_addresses(self.parameters, (entry["local"] for entry in addresses))
+        router = announces_as_router(self.parameters)
+        if was_probed and _carrier.wait_for_carrier(self.target, self.link.index, 0):
             with contextlib.suppress(PermissionError):  # An agent without CAP_NET_RAW has logged that it cannot probe.
                 _neighbours.announce(self.target, self.link, ips, router=router)
         elif ips:
-            _neighbours.announce_on_carrier(self.target, self.link.index, ips, router=router, delay=delay)
+            _neighbours.announce_on_carrier(self.target, self.link.index, ips, router=router)
 
 
 @contextlib.contextmanager

@@ -1,13 +1,13 @@
 """The packets with which a standby takes over its addresses: a probe while it is muted, and announcements afterwards.
 
-Addresses have prefix lengths. A link's ``identity`` is the key under which its ARP packets are counted.
+Addresses have prefix lengths. A link's ``identity`` is the key under which its ARP packets are counted. ``urgent``
+marks a takeover's first probe and its announcement, which do not wait for the ARP budget.
 """
 
 import contextlib
 import ipaddress
 import socket
 import struct
-import time
 from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
@@ -15,14 +15,15 @@ from pathlib import Path
 from dragoman_hookspecs import AddressConflict, DeviceError, Netns
 from dragoman_kit import netns
 from dragoman_kit.netlink import LinkInfo, Netlink, step
-from dragoman_kit.pod import _conflicts, _muting, _neighbours, _probe_history
+from dragoman_kit.pod import _carrier, _conflicts, _muting, _neighbours
+from dragoman_kit.pod._arp_budget import Account
+from dragoman_kit.pod._arp_schedule import Priority
 from dragoman_kit.pod._attached import require_link
-from dragoman_kit.pod._holders import HolderSearch
+from dragoman_kit.pod._holders import HolderSearch, recent_samples
 from dragoman_kit.pod._packets import checksum
 
 _ROUND_SECONDS = 0.05
 """How long each round of the probe waits. Nobody serves the addresses meanwhile."""
-_POLL_SECONDS = 0.02
 _REPEAT_SECONDS = 1.1
 """When the announcements are sent once more. Neighbours that miss them keep the old MAC for minutes."""
 _SCOPE_LINK, _TENTATIVE = 253, 0x40
@@ -31,59 +32,65 @@ _IGMP_QUERY, _IGMP_QUERY_REST = bytes([0x11, 1]), bytes(8)
 """An IGMPv3 query for all groups, to be answered within 0.1 s: the bytes before and after its checksum."""
 
 
-def probe_muted(target: Netns, interface: str, addresses: Sequence[str], *, identity: str) -> dict[str, str]:
+def probe_muted(
+    target: Netns, interface: str, addresses: Sequence[str], *, identity: str, urgent: bool = False
+) -> dict[str, str]:
     """Return the MAC of each other machine that has one of a muted link's addresses, by the bare address.
 
-    A switch that answers from its cache and a router with proxy ARP do not count. A silent probe takes 0.15 s. After
-    other probes, it may first wait a second for the limit on ARP. Raises ``DeviceError``, also without carrier.
+    A switch that answers from its cache and a router with proxy ARP do not count. A silent probe takes 0.15 s, and
+    the time that it waits for the ARP budget. Raises ``DeviceError``, also without carrier.
     """
     with step(f"probe on link {interface}"):
-        link = _read_link(target, interface)
-        if not link.carrier:
+        link = _carrier.wait_for_carrier(target, read_link(target, interface).index, 0)
+        if link is None:
             raise DeviceError(f"link {interface} has no carrier; check the cable")
         if not _conflicts.can_probe(link):
             return {}
 
-        host_link = _probing_host_link(link)
+        host_link = probing_host_link(target, link)
         try:
             _conflicts.refuse_node_addresses(link, addresses, host_link.index if host_link else None)
         except AddressConflict as conflict:
             return dict(conflict.holders)
 
-        history = _probe_history.of(identity)
-        history.forget_old_samples()
+        priority = Priority.TAKEOVER if urgent else Priority.RUNNING
+        account = Account(target=target, link=link, identity=identity, priority=priority)
         sender_netns, sender = (netns.own(), host_link) if host_link else (target, link)
-        mark = 0 if host_link else _muting.PROBE_MARK
-        with _neighbours.resolver(sender_netns, sender, addresses, mark=mark) as resolver:
-            search = HolderSearch(
+        mark, versions = 0 if host_link else _muting.PROBE_MARK, _neighbours.versions_of(addresses)
+        with _neighbours.resolver(sender_netns, sender, versions, account, mark=mark) as resolver:
+            holders = HolderSearch(
                 resolver=resolver,
-                history=history,
+                samples=recent_samples(identity),
                 addresses=[ipaddress.ip_interface(address) for address in addresses],
                 round_seconds=_ROUND_SECONDS,
                 own_macs=(sender.mac, link.mac),
-            )
-            while not search.may_start():
-                resolver.listen(_POLL_SECONDS)  # What arrives before the probe is no answer to it.
-            return {address: holder.mac for address, holder in search.run().items()}
+            ).run()
+
+        afterwards = read_link(target, interface)
+        if not afterwards.carrier or afterwards.carrier_losses != link.carrier_losses:
+            raise DeviceError(f"link {interface} has lost its carrier during the probe")
+        return {address: holder.mac for address, holder in holders.items()}
 
 
-def announce_link(target: Netns, interface: str, addresses: Sequence[str], *, identity: str, router: bool) -> None:
+def announce_link(
+    target: Netns, interface: str, addresses: Sequence[str], *, identity: str, router: bool, urgent: bool = False
+) -> None:
     """Announce the addresses of a link that was muted, now and a second later. Raises ``DeviceError``.
 
-    The link also reports its multicast groups, and asks for the router advertisements that it has missed.
+    The link also reports its multicast groups, and asks for the router advertisements that it has missed. Announcements
+    that have to wait do so in the background.
     """
     with step(f"announce the addresses of link {interface}"):
-        link = _read_link(target, interface)
+        link = read_link(target, interface)
         if not link.up or not _neighbours.is_ethernet(link):
             return
 
-        history = _probe_history.of(identity)
-        arp_packets = sum(":" not in address for address in addresses)
-        while history.delay_for(arp_packets):
-            time.sleep(_POLL_SECONDS)
-        for _ in range(arp_packets):
-            history.record_arp()
-        _neighbours.announce(target, link, addresses, router=router)
+        link = _carrier.wait_for_carrier(target, link.index, 0) or link
+        if urgent:
+            account = Account(target=target, link=link, identity=identity, priority=Priority.TAKEOVER)
+            _neighbours.send_announcements(account, addresses, router=router)
+        else:
+            _neighbours.announce(target, link, addresses, router=router)
         _neighbours.announce_on_carrier(target, link.index, addresses, router=router, delay=_REPEAT_SECONDS)
 
         _report_groups(target, link)
@@ -91,22 +98,21 @@ def announce_link(target: Netns, interface: str, addresses: Sequence[str], *, id
             _neighbours.solicit_routers(target, link, source)
 
 
-def _read_link(target: Netns, interface: str) -> LinkInfo:
+def read_link(target: Netns, interface: str) -> LinkInfo:
+    """Return a pod's link. Raises ``DeviceError`` or ``OSError``."""
     with netns.opened(target) as handle, Netlink.inside(handle) as inside:
         return require_link(inside, interface)
 
 
-def _probing_host_link(link: LinkInfo) -> LinkInfo | None:
+def probing_host_link(target: Netns, link: LinkInfo) -> LinkInfo | None:
     """Return the link of the node that probes in place of a pod's link, as it does in ``move_in``, or None."""
-    if link.kind not in ("ipvlan", "veth") or not link.lower_elsewhere:
+    if link.kind not in ("ipvlan", "veth"):
         return None
-    _, index = link.lower_elsewhere
     with Netlink() as host:
-        lower = host.link_at(index)
-        if link.kind == "ipvlan":
+        lower = _carrier.lower_on_host(host, target, link)
+        if lower is None or link.kind == "ipvlan":
             return lower
-        is_peer = lower and lower.lower_elsewhere and lower.lower_elsewhere[1] == link.index
-        bridge = _conflicts.blocking_bridge(host, replace(link, lower=index)) if is_peer else None
+        bridge = _conflicts.blocking_bridge(host, replace(link, lower=lower.index))
         return host.link_at(bridge) if bridge else None
 
 

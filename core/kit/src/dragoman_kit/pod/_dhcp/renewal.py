@@ -255,8 +255,8 @@ class Renewal(threading.Thread):
         target, probe_on, required = self.link.target, self.link.probe_on, self.link.detect_conflicts
         try:
             if self.link.probes or required:
-                identity = self.link.identity
-                _conflicts.probe(target, link, [new.address], identity=identity, host_link=probe_on, required=required)
+                account = _conflicts.account_in_hook(target, link, self.link.identity)
+                _conflicts.probe(account, [new.address], host_link=probe_on, required=required)
         except AddressConflict:
             client.decline(new)
             raise

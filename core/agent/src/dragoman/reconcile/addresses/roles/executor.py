@@ -264,7 +264,8 @@ class Executor:
         row, attachment, state = link
         assert attachment is not None
         assert row.addresses is not None
-        answers = await self._context.links.probe_muted(*link.place, row.addresses.addresses, link.identity)
+        addresses, is_first = row.addresses.addresses, state.is_takeover and not state.probe_delay
+        answers = await self._context.links.probe_muted(*link.place, addresses, link.identity, urgent=is_first)
 
         state.now = self._context.clock.monotonic()
         if state.record_probe(is_answered=bool(answers)) and answers:
@@ -289,7 +290,7 @@ class Executor:
         ips = attachment.attached.ips if attachment.attached else parameters.addresses
         was_sent = False
         try:
-            await self._context.links.announce(*link.place, ips, link.identity, parameters)
+            await self._context.links.announce(*link.place, ips, link.identity, parameters, urgent=state.is_takeover)
             was_sent = True
         finally:
             state.record_announcement(was_sent=was_sent)
