@@ -182,8 +182,11 @@ class MemoryLinks:
         """Return an obstacle, so that none of these links gets a role."""
         return "its link carries no traffic"
 
-    async def mute(self, netns: Netns, interface: str) -> None:
+    async def reset_connections(self, netns: Netns, interface: str, addresses: Sequence[str]) -> None:
         """Do nothing: these links carry no traffic."""
+
+    async def mute(self, netns: Netns, interface: str, *, stands_by: bool) -> None:
+        """Do nothing, for the same reason."""
 
     async def unmute(self, netns: Netns, interface: str) -> None:
         """Do nothing, for the same reason."""

@@ -310,6 +310,8 @@ class AddressRole(enum.StrEnum):
     """It was active, and has lost its carrier or left its pod. It is muted, because the addresses may have moved."""
     PERMANENT = "permanent"
     """Only an answer of ``choose_role``: it keeps them for as long as its pod runs, and so needs no role any more."""
+    HANDOVER = "handover"
+    """Only an answer of ``choose_role``: it still holds them, and is to become a standby so that they can move."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

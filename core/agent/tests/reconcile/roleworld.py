@@ -60,7 +60,7 @@ class Wire(MemoryLinks):
         self.is_answered = False
         self.probe_seconds, self.announce_seconds = PROBE_SECONDS, 0
         self.probed_at, self.urgencies = [], []
-        self.announced = None
+        self.announced = self.stands_by = None
         self.has_carrier, self._changes, self._event = True, [], asyncio.Event()
 
     def set_carrier(self, *states):
@@ -76,8 +76,12 @@ class Wire(MemoryLinks):
     async def muting_obstacle(self):
         return ""
 
-    async def mute(self, netns, interface):
+    async def reset_connections(self, netns, interface, addresses):
+        self._record("reset")
+
+    async def mute(self, netns, interface, *, stands_by):
         self._record("mute")
+        self.stands_by = stands_by
         self.muted.add(netns.path)
 
     async def unmute(self, netns, interface):

@@ -100,6 +100,24 @@ async def test_a_holder_is_muted_before_it_is_stored_and_shown_as_a_standby(hold
     assert holder.reasons()[-1] == "StandingBy"
 
 
+@pytest.mark.parametrize(("failing", "first"), [((), ["reset"]), (["reset"], [])])
+async def test_a_handover_resets_connections_first_and_does_not_wait_if_that_fails(holder, failing, first):
+    holder.wire.failing.update(failing)
+    holder.provider.set(AddressRole.HANDOVER)
+    assert await holder.run(0.1) == [*first, "mute", "store standby", "shown standby"]
+    assert await holder.run(5) == []
+
+
+async def test_only_a_standby_uses_its_second_link(holder):
+    holder.wire.set_carrier(False)
+    await holder.run()
+    assert (holder.row.role, holder.wire.stands_by) == (UNCONFIRMED, False)
+
+    holder.provider.set(STANDBY)
+    await holder.run()
+    assert holder.wire.stands_by
+
+
 async def test_a_holder_that_cannot_be_muted_is_not_shown_as_a_standby(holder):
     holder.wire.failing.add("mute")
     holder.provider.set(STANDBY)

@@ -61,7 +61,7 @@ def test_a_holder_releases_only_after_its_link_is_muted_and_leaves_no_pod_its_ma
     create(world, item(50))
     old = Pod(world, world.agent("a"), "old", "a", "aaa")
     _failover.with_successor(reservation(world), "another-pod").write(world.api)
-    until(lambda: old.wanted(ACTIVE) is STANDBY, "the holder is to be muted")
+    until(lambda: old.wanted(ACTIVE) is AddressRole.HANDOVER, "the holder is to be muted")
     assert reservation(world).holders
 
     until(lambda: old.wanted(STANDBY) and not reservation(world).holders, "it is released")
@@ -180,7 +180,7 @@ def test_a_holder_without_failover_gets_a_role_for_one_move_and_the_successor_ke
     assert (old.wanted(None), woken) == (None, [])
 
     _failover.with_successor(reservation(world), new.request.pod_uid).write(world.api)
-    until(lambda: old.lease.id in woken and old.wanted(None) is STANDBY, "the holder is to be muted")
+    until(lambda: old.lease.id in woken and old.wanted(None) is AddressRole.HANDOVER, "the holder is to be muted")
     until(lambda: old.wanted() and new.wanted() is PERMANENT, "the address moves")
     until(lambda: new.wanted(ACTIVE) is PERMANENT, "the new holder needs no role")
     assert _failover.read(reservation(world)) is None

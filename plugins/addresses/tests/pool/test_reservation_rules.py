@@ -35,6 +35,7 @@ from dragoman_kit.generated import annotation
 from dragoman_kit.pools import ipset
 
 ACTIVE, STANDBY, UNCONFIRMED, PERMANENT = map(AddressRole, ("active", "standby", "unconfirmed", "permanent"))
+HANDOVER = AddressRole.HANDOVER
 MAC = "02:00:00:00:00:50"
 READY = Pod(uid="pod-uid", ready_status="True")
 
@@ -102,11 +103,13 @@ ROWS = {
     "a holder gets its first role": (MARKED, link(None), {}, ACTIVE, None, None),
     "the mark is still to come": (HELD, link(ACTIVE), {"item_fails_over": True}, ACTIVE, None, None),
     "the role ends without failover": (HELD, link(ACTIVE), {}, PERMANENT, None, None),
-    "a holder is muted before it releases": (TO_HAND_OVER, link(ACTIVE, STANDBY), {}, STANDBY, None, None),
+    "a holder is muted before it releases": (TO_HAND_OVER, link(ACTIVE, HANDOVER), {}, HANDOVER, None, None),
+    "a holder that is displaced in a handover": (RELEASED, link(ACTIVE, HANDOVER), {}, STANDBY, None, None),
+    "a handover whose mark is lost": (HELD.with_holders(()), link(ACTIVE, HANDOVER), {}, STANDBY, None, None),
     "an unconfirmed link could unmute": (TO_HAND_OVER, link(UNCONFIRMED), {}, STANDBY, None, None),
     "a standby could unmute on its answer": (TO_HAND_OVER, link(STANDBY, ACTIVE), {}, STANDBY, None, None),
     "a silent holder releases": (TO_HAND_OVER, link(STANDBY), {}, STANDBY, Write.RELEASE, None),
-    "a holder without failover is muted": (TO_GIVE_WAY, link(None), {}, STANDBY, None, None),
+    "a holder without failover is muted": (TO_GIVE_WAY, link(None), {}, HANDOVER, None, None),
     "a holder without failover releases": (TO_GIVE_WAY, link(STANDBY), {}, STANDBY, Write.RELEASE, None),
     "a silent holder renews": (MARKED, link(STANDBY, STANDBY), {}, None, Write.TAKE, ACTIVE),
     "a holder renews only once": (MARKED, link(STANDBY, ACTIVE), {}, ACTIVE, None, None),

@@ -189,9 +189,13 @@ class HostLinks:
                 return str(error)
         return self._muting_obstacle
 
-    async def mute(self, namespace: Netns, interface: str) -> None:
+    async def reset_connections(self, namespace: Netns, interface: str, addresses: Sequence[str]) -> None:
+        """Reset the TCP connections of a link that is about to be muted. Raises ``DeviceError``."""
+        await self._run(pod.reset_connections, namespace, interface, addresses)
+
+    async def mute(self, namespace: Netns, interface: str, *, stands_by: bool) -> None:
         """Drop all frames of a pod's link, but for those of ``probe_muted``. Raises ``DeviceError``."""
-        await self._run(pod.mute_link, namespace, interface)
+        await self._run(pod.mute_link, namespace, interface, stands_by=stands_by)
 
     async def unmute(self, namespace: Netns, interface: str) -> None:
         """Undo ``mute``, if the link is muted. Raises ``DeviceError``."""

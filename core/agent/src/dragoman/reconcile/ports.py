@@ -156,8 +156,14 @@ class Links(Protocol):
     async def muting_obstacle(self) -> str:
         """Return why this node cannot ``mute`` a link, or ""."""
 
-    async def mute(self, netns: Netns, interface: str, /) -> None:
-        """Drop all frames of a pod's link, but for those of ``probe_muted``."""
+    async def reset_connections(self, netns: Netns, interface: str, addresses: Sequence[str], /) -> None:
+        """Drop the packets that arrive on a link, and reset the TCP connections of its addresses. Then ``mute`` it."""
+
+    async def mute(self, netns: Netns, interface: str, /, *, stands_by: bool) -> None:
+        """Drop all frames of a pod's link, but for those of ``probe_muted``.
+
+        If it ``stands_by``, its unicast uses the pod's other link to that subnet.
+        """
 
     async def unmute(self, netns: Netns, interface: str, /) -> None:
         """Undo ``mute``, if the link is muted."""

@@ -5,6 +5,7 @@ each link that has a role through ``choose_role``, and ``decide`` compares the t
 
     the reservation's holder    the link          the answer    the write
     another lease               any               standby
+    this lease, to hand over    unmuted           handover
     this lease, to hand over    may be unmuted    standby
     this lease, to hand over    silent            standby       release
     this lease                  silent            active        take, which renews the holder
@@ -44,6 +45,7 @@ _OUTDATED_SECONDS = 30.0
 """The time between two reads of a pool that no longer has a standby's address."""
 
 _MUTED = (AddressRole.STANDBY, AddressRole.UNCONFIRMED)
+_MUTING = (AddressRole.STANDBY, AddressRole.HANDOVER)
 _UNMUTING = (AddressRole.ACTIVE, AddressRole.PERMANENT)
 
 
@@ -154,7 +156,7 @@ def reported(lease: Lease, report: Report) -> Lease:
 
 def answered(current: Lease, seen: Lease, role: AddressRole) -> Lease:
     """Return a lease with the answer that was decided for ``seen``, its state before the reservation was read."""
-    if role is AddressRole.STANDBY:
+    if role in _MUTING:
         return replace(current, answer=role)
     # By identity, since a carrier that goes and returns during the read leaves an equal report.
     if current.report is not seen.report:
@@ -175,7 +177,8 @@ def decide(stored: Reservation | None, lease: Lease, lookups: Lookups, now: floa
     if not _is_own(stored.holders[0], lease, lookups):
         return Decision(answer=AddressRole.STANDBY)
     if _failover.successor(stored) not in ("", lease.report.pod_uid):
-        return Decision(answer=AddressRole.STANDBY, write=Write.RELEASE if lease.is_silent else None)
+        answer = AddressRole.STANDBY if lease.report.role in _MUTED else AddressRole.HANDOVER
+        return Decision(answer=answer, write=Write.RELEASE if lease.is_silent else None)
     if lease.report.role is AddressRole.STANDBY and lease.answer not in _UNMUTING:
         # A request that releases it may still be on its way. This write makes that fail.
         return _take(stored, lookups)
@@ -226,7 +229,7 @@ def _when_free(stored: Reservation | None, lease: Lease, report: Report, lookups
         return Decision()
 
     successor = _failover.successor(free)
-    is_answering = report.role not in _MUTED and lease.answer is not AddressRole.STANDBY
+    is_answering = report.role not in _MUTED and lease.answer not in _MUTING
     if is_answering and not successor and lookups.is_in_service():
         return _take(free, lookups)
     if not (lease.is_silent and report.works):

@@ -53,7 +53,7 @@ async def before_attach(context: EngineContext, row: AllocationRow) -> Allocatio
 async def after_move(context: EngineContext, row: AllocationRow, attachment: AttachmentRow, interface: str) -> None:
     """Mute a link before its containers start, in case its manager has ignored ``Safeguards.muted``."""
     if row.is_muted:
-        await context.links.mute(attachment.netns, interface)
+        await context.links.mute(attachment.netns, interface, stands_by=row.role is AddressRole.STANDBY)
 
 
 def after_attach(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:

@@ -26,7 +26,7 @@ RETRY: Final = 0.5
 
 _STORING: Final = (Step.STORE_MUTED, Step.STORE_CARRIER, Step.STORE_ACTIVE, Step.FINISH, Step.END_ROLE)
 _IN_BACKGROUND: Final = (Step.PROBE, Step.ANNOUNCE)
-_WITHOUT_LOCK: Final = (Step.MUTE, Step.INSPECT, Step.ASK)
+_WITHOUT_LOCK: Final = (Step.RESET, Step.MUTE, Step.INSPECT, Step.ASK)
 """While the link is in a pod. Outside of one, its addresses may be assigned anew or released."""
 
 
@@ -198,10 +198,12 @@ class Executor:
         """Run a step that calls the kernel or the provider, and record its result. ``Step`` describes each."""
         links, state = self._context.links, link.state
         match step:
+            case Step.RESET:
+                await self._reset(link)
             case Step.MUTE:
                 role = state.muted_role
                 assert role is not None
-                await links.mute(*link.place)
+                await links.mute(*link.place, stands_by=role is AddressRole.STANDBY)
                 state.record_muted(role)
             case Step.INSPECT:
                 state.record_inspection(is_muted=await links.is_muted(*link.place))
@@ -249,6 +251,15 @@ class Executor:
             self._spawn(self._update_link_plugins())
             if state.role is AddressRole.STANDBY and not is_return:
                 role_steps.report_standby(self._context, link.row, link.attachment, was_active=True)
+
+    async def _reset(self, link: Subject) -> None:
+        row, _, state = link
+        assert row.addresses is not None
+        state.is_handing_over = False
+        try:
+            await self._context.links.reset_connections(*link.place, row.addresses.addresses)
+        except DragomanError as error:
+            self._warn_once(f"{error}; its clients notice the move only when they send", error)
 
     async def _ask(self, link: Subject) -> None:
         row, attachment, state = link

@@ -19,8 +19,10 @@ from dragoman_hookspecs import AddressRole
 class Step(enum.StrEnum):
     """What an executor can do."""
 
+    RESET = "reset"
+    """Drop arriving packets, and reset the TCP connections of the addresses. It is tried only once."""
     MUTE = "mute"
-    """Give the link the rules that drop its packets."""
+    """Give the link the rules that drop its packets. A standby's unicast then uses its pod's second link."""
     INSPECT = "inspect"
     """Read whether the link is muted. If so, it is at best unconfirmed."""
     STORE_MUTED = "store muted"
@@ -52,6 +54,11 @@ class Rule(NamedTuple):
 
 
 RULES: Final = (
+    Rule(
+        Step.RESET,
+        "the provider answers `handover` for a link that answers and has carrier",
+        lambda link: link.needs_reset,
+    ),
     Rule(
         Step.MUTE,
         "the provider answers `standby`, an active link has lost its carrier, or a muted link lacks its rules",

@@ -67,6 +67,8 @@ class LinkState:
     confirmed_at: float = -math.inf
     """When the provider last confirmed it in the role ``UNCONFIRMED``, for which it has to check again."""
     is_answer_outdated: bool = False
+    is_handing_over: bool = False
+    """Whether the answer ``STANDBY`` was given as ``HANDOVER``, and the connections are yet to be reset."""
 
     is_probing: bool = False
     """Whether a probe is under way, and its result will still count."""
@@ -103,6 +105,13 @@ class LinkState:
         """Whether it lacks the rules for ``muted_role``."""
         has_rules = self.is_muted and self.muted_for is self.muted_role and not self.has_damaged_rules
         return self.is_attached and self.muted_role is not None and not has_rules
+
+    @property
+    def needs_reset(self) -> bool:
+        """Whether it is about to be muted for a handover, and can still reach its clients."""
+        is_answering = not self.is_muted and self.phase is not Phase.UNKNOWN
+        was_interrupted = self.has_lost_carrier or self.has_carrier is False
+        return self.is_handing_over and is_answering and not was_interrupted
 
     @property
     def has_wrong_role(self) -> bool:
@@ -204,6 +213,9 @@ class LinkState:
 
     def record_answer(self, answer: AddressRole | None) -> None:
         """Note what the provider has returned."""
+        self.is_handing_over = answer is AddressRole.HANDOVER
+        if self.is_handing_over:
+            answer = AddressRole.STANDBY
         if answer is self.answer:
             return
         self.answer = answer
