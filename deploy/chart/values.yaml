@@ -149,6 +149,7 @@ controller:
     kubernetes.io/os: linux
   # The controller leaves a node that is not ready or unreachable after 10 s, unless an entry here covers that taint.
   tolerations: []
+  # If it is empty, several replicas prefer different nodes.
   affinity: {}
   podAnnotations: {}
   podLabels: {}

@@ -145,7 +145,10 @@ groups:
             Extend an {{ $labels.family }} range within its subnet, or widen the subnet and recreate the running pods.
             `dragoman addresses --pool {{ $labels.pool }}` lists the holders.
       - alert: DragomanAddressPoolExhausted
-        expr: max by (pool, family) (dragoman_address_pool_free) == 0
+        # A pool that has only fixed addresses has the size 0.
+        expr: >-
+          max by (pool, family) (dragoman_address_pool_free) == 0
+          and max by (pool, family) (dragoman_address_pool_size) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -153,6 +156,17 @@ groups:
           description: >-
             New pods wait. Extend a range within its subnet, or delete pods that use the pool. If you widen the subnet,
             recreate the running pods.
+      - alert: DragomanNoStandby
+        expr: >-
+          max by (pool, address) (dragoman_fixed_address_standbys) == 0
+          and max by (pool, address) (max_over_time(dragoman_fixed_address_standbys[1d])) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: The fixed address {{ $labels.address }} of network {{ $labels.pool }} has no standby with carrier left
+          description: >-
+            It cannot fail over. `dragoman explain network {{ $labels.pool }}` lists its pods. Look for a replica that
+            is pending, a node that is down, or a pulled cable.
       - alert: DragomanDuplicateAddress
         expr: max(dragoman_duplicate_addresses) > 0
         for: 1m

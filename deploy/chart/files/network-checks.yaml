@@ -96,30 +96,33 @@ variables:
 - name: added12
   expression: '[variables.specs.map(s, (variables.specs.all(t, ("fixed" in t && t["fixed"] != null ? size(t["fixed"])
     : 0) <= 256) ? ("fixed" in s ? [s["fixed"]].map(x0, (type(x0) == list ? x0.map(v1, (type(v1) == map ? [[["namespace",
-    "podLabels", "statefulSet", "addresses", "mac", "forwarding"]].map(known, v1.map(key, !(key in known), "spec.fixed.%s:
-    is not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near,
-    size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are " + known.join(", "))[0])])).join(""))[0],
-    ("namespace" in v1 ? [v1["namespace"]].map(x2, ((type(x2) == string ? "" : "spec.fixed.namespace: must be a
-    string, not %s\n".format([x2]))))[0] : "spec.fixed.namespace: is missing\n"), ("podLabels" in v1 ? [v1["podLabels"]].map(x2,
-    (type(x2) == null_type ? "" : type(x2) == map ? x2.map(k3, [x2[k3]].map(x4, ((type(x4) == string ? "" : "spec.fixed.podLabels.%s:
-    must be a string, not %s\n".format([k3, x4]))))[0]).join("") : "spec.fixed.podLabels: must be an object, not
-    %s\n".format([x2])))[0] : ""), ("statefulSet" in v1 ? [v1["statefulSet"]].map(x2, (type(x2) == null_type ? ""
-    : (type(x2) == string ? "" : "spec.fixed.statefulSet: must be a string, not %s\n".format([x2]))))[0] : ""),
-    ("addresses" in v1 ? [v1["addresses"]].map(x2, (type(x2) == list ? x2.map(v3, ((type(v3) == string && (isIP(v3)
-    || v3.matches("^([0-9a-fA-F:.]+( ?- ?[0-9a-fA-F:.]+)?)$") && (v3.matches("(?i)[^0-9a-f:./ -]|^[0:]+ffff:|/0[0-9]")
-    || [v3.findAll("[^ /-]+")].all(e, v3.contains("-") && isIP(e[0]) && isIP(e[1]) && ip(e[0]).family() == ip(e[1]).family()
-    && (size(e) == 2 || isCIDR(e[1] + "/" + e[2]) && cidr(e[1] + "/" + e[2]).containsIP(e[0])) && (e[0].contains(":")
-    || [e[0].split(".")].all(a, [e[1].split(".")].all(b, [[0, 1, 2, 3].filter(i, a[i] != b[i])].all(d, size(d) ==
-    0 || int(a[d[0]]) < int(b[d[0]])))))))) ? "" : "spec.fixed.addresses: must be an address, or a range in ascending
-    order such as 192.0.2.10-192.0.2.12, not %s\n".format([v3])))).join("") : "spec.fixed.addresses: must be a list,
-    not %s\n".format([x2])))[0] : "spec.fixed.addresses: is missing\n"), ("mac" in v1 ? [v1["mac"]].map(x2, (type(x2)
-    == null_type ? "" : ((type(x2) == string) && string(x2).matches("^([0-9a-fA-F]{2}([:-][0-9a-fA-F]{2}){5}|[0-9a-fA-F]{4}([.:-][0-9a-fA-F]{4}){2}|(0x)?[0-9a-fA-F]{12})$")
+    "podLabels", "statefulSet", "addresses", "mac", "forwarding", "failoverSeconds"]].map(known, v1.map(key, !(key
+    in known), "spec.fixed.%s: is not a known key%s\n".format([key, dyn([known.filter(k, k.lowerAscii().find("^.{0,4}")
+    == key.lowerAscii().find("^.{0,4}"))].map(near, size(near) > 0 ? "; did you mean " + near.join(" or ") + "?"
+    : "; known are " + known.join(", "))[0])])).join(""))[0], ("namespace" in v1 ? [v1["namespace"]].map(x2, ((type(x2)
+    == string ? "" : "spec.fixed.namespace: must be a string, not %s\n".format([x2]))))[0] : "spec.fixed.namespace:
+    is missing\n"), ("podLabels" in v1 ? [v1["podLabels"]].map(x2, (type(x2) == null_type ? "" : type(x2) == map
+    ? x2.map(k3, [x2[k3]].map(x4, ((type(x4) == string ? "" : "spec.fixed.podLabels.%s: must be a string, not %s\n".format([k3,
+    x4]))))[0]).join("") : "spec.fixed.podLabels: must be an object, not %s\n".format([x2])))[0] : ""), ("statefulSet"
+    in v1 ? [v1["statefulSet"]].map(x2, (type(x2) == null_type ? "" : (type(x2) == string ? "" : "spec.fixed.statefulSet:
+    must be a string, not %s\n".format([x2]))))[0] : ""), ("addresses" in v1 ? [v1["addresses"]].map(x2, (type(x2)
+    == list ? x2.map(v3, ((type(v3) == string && (isIP(v3) || v3.matches("^([0-9a-fA-F:.]+( ?- ?[0-9a-fA-F:.]+)?)$")
+    && (v3.matches("(?i)[^0-9a-f:./ -]|^[0:]+ffff:|/0[0-9]") || [v3.findAll("[^ /-]+")].all(e, v3.contains("-")
+    && isIP(e[0]) && isIP(e[1]) && ip(e[0]).family() == ip(e[1]).family() && (size(e) == 2 || isCIDR(e[1] + "/"
+    + e[2]) && cidr(e[1] + "/" + e[2]).containsIP(e[0])) && (e[0].contains(":") || [e[0].split(".")].all(a, [e[1].split(".")].all(b,
+    [[0, 1, 2, 3].filter(i, a[i] != b[i])].all(d, size(d) == 0 || int(a[d[0]]) < int(b[d[0]])))))))) ? "" : "spec.fixed.addresses:
+    must be an address, or a range in ascending order such as 192.0.2.10-192.0.2.12, not %s\n".format([v3])))).join("")
+    : "spec.fixed.addresses: must be a list, not %s\n".format([x2])))[0] : "spec.fixed.addresses: is missing\n"),
+    ("mac" in v1 ? [v1["mac"]].map(x2, (type(x2) == null_type ? "" : ((type(x2) == string) && string(x2).matches("^([0-9a-fA-F]{2}([:-][0-9a-fA-F]{2}){5}|[0-9a-fA-F]{4}([.:-][0-9a-fA-F]{4}){2}|(0x)?[0-9a-fA-F]{12})$")
     ? "" : "spec.fixed.mac: must be a MAC address such as 02:00:00:00:00:01, not %s\n".format([x2]))))[0] : ""),
     ("forwarding" in v1 ? [v1["forwarding"]].map(x2, (((type(x2) == bool || (type(x2) == string || type(x2) == int)
     && string(x2).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
-    ? "" : "spec.fixed.forwarding: must be true or false, not %s\n".format([x2]))))[0] : "")].join("") : "spec.fixed:
-    must be an object, not %s\n".format([v1]))).join("") : "spec.fixed: must be a list, not %s\n".format([x0])))[0]
-    : "") : "").split("\n"))].map(m, m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+    ? "" : "spec.fixed.forwarding: must be true or false, not %s\n".format([x2]))))[0] : ""), ("failoverSeconds"
+    in v1 ? [v1["failoverSeconds"]].map(x2, (type(x2) == null_type ? "" : ((type(x2) == int || (type(x2) == string
+    || type(x2) == double) && string(x2).matches("^(-?(0|[1-9][0-9]{0,17}))$")) ? "" : "spec.fixed.failoverSeconds:
+    must be a whole number, not %s\n".format([x2]))))[0] : "")].join("") : "spec.fixed: must be an object, not %s\n".format([v1]))).join("")
+    : "spec.fixed: must be a list, not %s\n".format([x0])))[0] : "") : "").split("\n"))].map(m, m[0].filter(line,
+    line != "" && !(size(m) > 1 && line in m[1])))[0]'
 - name: added13
   expression: '[variables.specs.map(s, ("failoverSeconds" in s ? [s["failoverSeconds"]].map(x0, (type(x0) == null_type
     ? "" : ((type(x0) == int || (type(x0) == string || type(x0) == double) && string(x0).matches("^(-?(0|[1-9][0-9]{0,17}))$"))

@@ -18,6 +18,12 @@ because one runs when the quota that admits it is gone. */}}
 {{- $_ := set $controller "tolerations" (append ($controller.tolerations | default list) $short) }}
 {{- end }}
 {{- end }}
+{{- if and (gt (int $controller.replicas) 1) (not $controller.affinity) }}
+{{- $selector := dict "matchLabels" (include "dragoman.selector" (list . "controller") | fromYaml) }}
+{{- $term := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" $selector }}
+{{- $apart := dict "preferredDuringSchedulingIgnoredDuringExecution" (list (dict "weight" 100 "podAffinityTerm" $term)) }}
+{{- $_ := set $controller "affinity" (dict "podAntiAffinity" $apart) }}
+{{- end }}
 {{- $imagePlugins := include "dragoman.imagePlugins" . | fromJsonArray }}
 {{- if $controller.enabled -}}
 apiVersion: apps/v1

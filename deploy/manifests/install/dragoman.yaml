@@ -1425,9 +1425,9 @@ spec:
   - expression: '[variables.specs.map(s, (variables.specs.all(t, ("fixed" in t && t["fixed"]
       != null ? size(t["fixed"]) : 0) <= 256) ? ("fixed" in s ? [s["fixed"]].map(x0,
       (type(x0) == list ? x0.map(v1, (type(v1) == map ? [[["namespace", "podLabels",
-      "statefulSet", "addresses", "mac", "forwarding"]].map(known, v1.map(key, !(key
-      in known), "spec.fixed.%s: is not a known key%s\n".format([key, dyn([known.filter(k,
-      k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near,
+      "statefulSet", "addresses", "mac", "forwarding", "failoverSeconds"]].map(known,
+      v1.map(key, !(key in known), "spec.fixed.%s: is not a known key%s\n".format([key,
+      dyn([known.filter(k, k.lowerAscii().find("^.{0,4}") == key.lowerAscii().find("^.{0,4}"))].map(near,
       size(near) > 0 ? "; did you mean " + near.join(" or ") + "?" : "; known are "
       + known.join(", "))[0])])).join(""))[0], ("namespace" in v1 ? [v1["namespace"]].map(x2,
       ((type(x2) == string ? "" : "spec.fixed.namespace: must be a string, not %s\n".format([x2]))))[0]
@@ -1453,9 +1453,13 @@ spec:
       : ""), ("forwarding" in v1 ? [v1["forwarding"]].map(x2, (((type(x2) == bool ||
       (type(x2) == string || type(x2) == int) && string(x2).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
       ? "" : "spec.fixed.forwarding: must be true or false, not %s\n".format([x2]))))[0]
-      : "")].join("") : "spec.fixed: must be an object, not %s\n".format([v1]))).join("")
-      : "spec.fixed: must be a list, not %s\n".format([x0])))[0] : "") : "").split("\n"))].map(m,
-      m[0].filter(line, line != "" && !(size(m) > 1 && line in m[1])))[0]'
+      : ""), ("failoverSeconds" in v1 ? [v1["failoverSeconds"]].map(x2, (type(x2) ==
+      null_type ? "" : ((type(x2) == int || (type(x2) == string || type(x2) == double)
+      && string(x2).matches("^(-?(0|[1-9][0-9]{0,17}))$")) ? "" : "spec.fixed.failoverSeconds:
+      must be a whole number, not %s\n".format([x2]))))[0] : "")].join("") : "spec.fixed:
+      must be an object, not %s\n".format([v1]))).join("") : "spec.fixed: must be a
+      list, not %s\n".format([x0])))[0] : "") : "").split("\n"))].map(m, m[0].filter(line,
+      line != "" && !(size(m) > 1 && line in m[1])))[0]'
     name: added12
   - expression: '[variables.specs.map(s, ("failoverSeconds" in s ? [s["failoverSeconds"]].map(x0,
       (type(x0) == null_type ? "" : ((type(x0) == int || (type(x0) == string || type(x0)

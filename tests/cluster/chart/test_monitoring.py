@@ -20,6 +20,7 @@ AGENT, CONTROLLER = 'job="dragoman-agent",node="a"', 'job="dragoman-controller"'
 DESIRED = 'kube_daemonset_status_desired_number_scheduled{namespace="dragoman",daemonset="dragoman-agent"}'
 LINK = f'{AGENT},namespace="red",pod="p",claim="c",interface="net1"'
 LOST_NODES = 'dragoman_network_lost_nodes{network="lan"}'
+STANDBYS = 'dragoman_fixed_address_standbys{pool="lan",address="192.0.2.53"}'
 SHARED_RDMA = 'device="mlx5_0",port="1"'
 
 
@@ -37,8 +38,8 @@ def leader(values):
     return {f"up{{{CONTROLLER}}}": values, f"dragoman_controller_leader{{{CONTROLLER}}}": values}
 
 
-def lan_pool(free):
-    gauges = {"size": 100, "free": free}
+def lan_pool(free, size=100):
+    gauges = {"size": size, "free": free}
     return {f'dragoman_address_pool_{name}{{pool="lan",family="IPv4"}}': f"{n}+0x200" for name, n in gauges.items()}
 
 
@@ -114,6 +115,10 @@ SITUATIONS = {
     "network back": ({LOST_NODES: "1+0x30 0+0x100"}, {}, {}),
     "pool low": (lan_pool(14), {"AddressPoolLow": {"pool": "lan", "family": "IPv4"}}, {}),
     "pool exhausted": (lan_pool(0), {"AddressPoolExhausted": {"pool": "lan", "family": "IPv4"}}, {}),
+    "only fixed addresses": (lan_pool(0, size=0), {}, {}),
+    "standby lost": ({STANDBYS: "1+0x28 0+0x100"}, {"NoStandby": {"pool": "lan", "address": "192.0.2.53"}}, {}),
+    "standby lost for nine minutes": ({STANDBYS: "1+0x30 0+0x100"}, {}, {}),
+    "never a standby": ({STANDBYS: ZERO}, {}, {}),
     "duplicate": ({"dragoman_duplicate_addresses": ONE}, {"DuplicateAddress": {}}, {}),
     "invalid": (
         {'dragoman_cluster_configs{state="invalid"}': ONE},
@@ -313,8 +318,8 @@ def test_real_processes_export_every_metric_and_label_that_is_used(chart, case, 
     queries = [(rule["expr"], json.dumps(rule["annotations"])) for rule in chart.alerts.values()]
     queries += [(each["expr"], each.get("legendFormat", "")) for p in chart.panels.values() for each in p["targets"]]
     for name, labels, values in (used for query in queries for used in used_labels(*query)):
-        if name.startswith(("dragoman_rdma_", "dragoman_vf_")):
-            continue  # they need hardware, so their plugins' tests check names and labels
+        if name.startswith(("dragoman_rdma_", "dragoman_vf_", "dragoman_fixed_")):
+            continue  # they need hardware or a standby, so their plugins' tests check names and labels
         found = [sample.labels for sample in samples if sample.name == name]
         assert any(labels <= each.keys() | added for each in found), f"no {name} with {labels}"
         for label in values.keys() - added:

@@ -36,6 +36,7 @@ RACK = {"values": ["a"], "parent": "eth2", "ranges": ["198.51.100.0/24"]}
 FIXED = {"fixed": [{"namespace": "infra", "addresses": ["192.0.2.53"]}]}
 GOOD = [
     FIXED | {"failoverSeconds": 1},
+    {"fixed": [FIXED["fixed"][0] | {"failoverSeconds": 3}]},
     FIXED | {"failoverSeconds": "3600"},
     {"parent": "", "ranges": [], "gateways": ["198.51.100.1"], "groupBy": "rack", "groups": [RACK]},
     {"vlan": "100", "mtu": "1400", "stable": "Yes", "dhcp": 0, "podIfName": ""},

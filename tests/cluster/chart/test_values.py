@@ -113,6 +113,18 @@ def test_the_controller_soon_leaves_a_lost_node_unless_its_values_cover_that_tai
     assert pod["tolerations"] == given + [short | {"key": f"node.kubernetes.io/{name}"} for name in added]
 
 
+def test_several_controllers_prefer_different_nodes_unless_they_have_an_affinity():
+    objects = render({"controller.replicas": 2})
+    apart = pod_of(objects, "Deployment/dragoman-controller")["affinity"]["podAntiAffinity"]
+    (preference,) = apart["preferredDuringSchedulingIgnoredDuringExecution"]
+    own = objects["Deployment/dragoman-controller"]["spec"]["selector"]
+    assert preference["podAffinityTerm"] == {"topologyKey": "kubernetes.io/hostname", "labelSelector": own}
+
+    given = {"nodeAffinity": {"a": "b"}}
+    objects = render({"controller.replicas": 2, "controller.affinity": given})
+    assert pod_of(objects, "Deployment/dragoman-controller")["affinity"] == given
+
+
 def test_every_text_and_number_reaches_the_output():
     words = {key: f"word{index}x" for index, key in enumerate(TEXTS)}
     values = {key: json.loads(json.dumps(value).replace("@", words[key])) for key, value in TEXTS.items()}

@@ -159,12 +159,18 @@ spec:
                       description: '`true` lets these pods route the packets that arrive on the link, as a pod with a gateway''s
                         address must.'
                       nullable: true
+                    failoverSeconds:
+                      pattern: ^(-?(0|[1-9][0-9]{0,17}))$
+                      x-kubernetes-int-or-string: true
+                      description: Lets further pods stand by, if the addresses are for one pod. These move to a ready standby
+                        when their pod has been unready, or has not answered, for this many seconds (1 to 3600). The default
+                        is the Network's value.
+                      nullable: true
                 nullable: true
               failoverSeconds:
                 pattern: ^(-?(0|[1-9][0-9]{0,17}))$
                 x-kubernetes-int-or-string: true
-                description: Lets further pods stand by for an item of `fixed` that has one pod's addresses. These move to
-                  a ready standby when their pod has been unready, or has had a dead link, for this many seconds (1 to 3600).
+                description: The `failoverSeconds` of the items of `fixed` that have none of their own (1 to 3600).
                 nullable: true
               dhcp:
                 pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$

@@ -62,8 +62,6 @@ class Pool:
     """The items before any are merged."""
     fixed_addresses: IpSet = field(default_factory=IpSet)
     """The addresses of ``fixed``. They are not ``usable``."""
-    failover_seconds: int = 0
-    """For how long a fixed address stays with a pod that has failed, while another stands by. 0 turns failover off."""
     group_by: str = ""
     """The key of the node label that decides from which subnets a node assigns."""
     remote_subnets: tuple[IPv4Network | IPv6Network, ...] = ()
@@ -300,7 +298,6 @@ def read_pool(body: JsonObject) -> Pool:
         low=low,
         reserved=reserved,
         service_addresses=annotations.record.service_addresses.on_network(pool.network),
-        failover_seconds=annotations.record.failover_seconds,
         links=frozenset((link["parent"], link.get("vlan", 0)) for link in objects_at(status, "links")),
         declared_link=annotations.link,
         renamed=renamed,

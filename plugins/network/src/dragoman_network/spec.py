@@ -11,8 +11,7 @@ from dragoman_kit import namespace_access, schema
 from dragoman_kit.json_access import list_at
 from dragoman_kit.labels import LabelSelector
 from dragoman_kit.pools import fixed, ipset
-from dragoman_kit.pools.fixed import FixedSpec
-from dragoman_network._fields import _formats, _groups
+from dragoman_network._fields import _fixed, _formats, _groups
 
 KIND: Final = "Network"
 ENTRY_LISTS: Final = {
@@ -113,11 +112,10 @@ class NetworkSpec:
     """Addresses, networks and ranges (`FIRST-LAST`) that no pod gets, except through `fixed`."""
     stable: bool = False
     """`true` keeps the addresses of a StatefulSet's pod, a DaemonSet's pod on its node, or a named claim."""
-    fixed: tuple[FixedSpec, ...] = ()
+    fixed: tuple[_fixed.NetworkFixedSpec, ...] = ()
     """Addresses that only certain pods get, in place of one from `ranges`. The first item that matches a pod counts."""
     failover_seconds: int | None = None
-    """Lets further pods stand by for an item of `fixed` that has one pod's addresses. These move to a ready standby
-    when their pod has been unready, or has had a dead link, for this many seconds (1 to 3600)."""
+    """The `failoverSeconds` of the items of `fixed` that have none of their own (1 to 3600)."""
     dhcp: bool = False
     """`true` takes the IPv4 address from the network's DHCP server."""
     routes: tuple[NetworkRoute, ...] = ()
@@ -246,6 +244,7 @@ class NetworkSpec:
             yield "vfCount", f"must be between 1 and 65535, not {self.vf_count}"
         if self.failover_seconds is not None:
             yield "failoverSeconds", self._failover_error(self.failover_seconds)
+        yield from _fixed.failover_errors(self.fixed, self.failover_seconds)
         for index, selector in enumerate(self.selectors):
             yield f"selectors[{index}]", None if selector else "is empty, which would match every link"
         for index, namespace in enumerate(self.namespaces):
@@ -254,7 +253,7 @@ class NetworkSpec:
 
     def _failover_error(self, seconds: int) -> str | None:
         if not 1 <= seconds <= fixed.MAX_FAILOVER_SECONDS:
-            return f"must be between 1 and {fixed.MAX_FAILOVER_SECONDS}, not {seconds}; for no failover, remove the key"
+            return f"{_fixed.FAILOVER_RANGE}, not {seconds}; for no failover, remove the key"
         return None if self.fixed else FAILOVER_NEEDS_FIXED
 
     def _group_errors(self) -> Iterator[tuple[str, str | None]]:

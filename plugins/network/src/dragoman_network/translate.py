@@ -13,7 +13,7 @@ from typing import Final
 
 from dragoman_hookspecs import AllocatedNetwork, Fault, InvalidConfig, JsonObject, Parameters, rules
 from dragoman_kit import allocated_networks, entries, generated, parameter_rules, schema
-from dragoman_kit.annotations import DRIVER_ANNOTATION, PoolRecord, with_record
+from dragoman_kit.annotations import DRIVER_ANNOTATION, with_record
 from dragoman_kit.json_access import text_at
 from dragoman_kit.link_names import NUMBER, ONE_LINK_ANNOTATION
 from dragoman_kit.networks import HOST_ADDRESS, NETWORK_ANNOTATION
@@ -138,8 +138,7 @@ def _pool(name: str, spec: NetworkSpec, links: Sequence[_links.Link]) -> JsonObj
     wire = (min(parents) if len(parents) == 1 else "", min(vlans) if len(vlans) == 1 else 0)
     pool = generated.with_link(generated.address_pool(name, _addresses.pool_spec(spec)), *wire)
     pool = with_nodes(pool, spec.node_selector)
-    if spec.failover_seconds:
-        pool = with_record(pool, PoolRecord(failover_seconds=spec.failover_seconds))
+    pool = with_record(pool, _addresses.pool_record(spec))
     if not spec.groups_have_ranges:
         return pool
     nodes = {link.entry: link.nodes and schema.encode(link.nodes) for link in links}

@@ -7,9 +7,11 @@ from click.testing import CliRunner
 
 from dragoman.cli.main import main
 from dragoman_kit.annotations import RECORD_ANNOTATION, PoolAnnotations
+from dragoman_kit.pools.spec import read_spec
 from plugins.network.tests.integration.world import LAN
 
 ITEM = {"namespace": "infra", "podLabels": {"app": "dns"}, "addresses": ["192.0.2.53"]}
+HUB = {"namespace": "home", "addresses": ["192.0.2.80"]}
 FIXED = LAN | {"fixed": [ITEM]}
 
 
@@ -36,6 +38,22 @@ async def test_setting_changing_and_removing_it_writes_only_the_record(world):
         for value in (3, 10, 0):
             await world.settle(FIXED | ({"failoverSeconds": value} if value else {}))
             assert (seconds(world), without_record(world)) == (value, before)
+        assert RECORD_ANNOTATION not in world.find("addresspools")["metadata"]["annotations"]
+
+
+async def test_an_items_value_goes_before_the_networks_and_stays_out_of_the_pools_spec(world):
+    def of_items():
+        pool = world.find("addresspools")
+        items = PoolAnnotations(pool).record.with_failover(read_spec(pool["spec"]).fixed)
+        return [item.failover_seconds for item in items]
+
+    async with world.controller():
+        await world.settle(LAN | {"fixed": [ITEM, HUB]})
+        before = without_record(world)
+
+        for own, default, expected in ((3, None, [3, 0]), (3, 9, [3, 9]), (None, None, [0, 0])):
+            await world.settle(LAN | {"fixed": [ITEM | {"failoverSeconds": own}, HUB], "failoverSeconds": default})
+            assert (of_items(), without_record(world)) == (expected, before)
         assert RECORD_ANNOTATION not in world.find("addresspools")["metadata"]["annotations"]
 
 
@@ -79,3 +97,27 @@ def test_config_check_refuses_a_wrong_value_and_warns_of_one_without_effect(edit
 
     assert result.exit_code == code, result.output
     assert f"spec.failoverSeconds: {message}" in result.output if message else "failoverSeconds" not in result.output
+
+
+OWN = ITEM | {"failoverSeconds": 3}
+IPV6 = ITEM | {"addresses": ["2001:db8::53"]}
+
+
+@pytest.mark.parametrize(
+    ("edit", "code", "message"),
+    [
+        ({"fixed": [OWN, HUB]}, 0, ""),
+        ({"fixed": [OWN, IPV6 | {"failoverSeconds": "3"}]}, 0, ""),
+        ({"fixed": [OWN, IPV6], "failoverSeconds": 3}, 0, ""),
+        ({"fixed": [OWN, IPV6]}, 1, "fixed[1].failoverSeconds: differs from that of fixed[0]"),
+        ({"fixed": [ITEM | {"failoverSeconds": 0}]}, 1, "fixed[0].failoverSeconds: must be between 1 and 3600, not 0"),
+        ({"fixed": [HUB, OWN | {"statefulSet": "dns"}]}, 0, "fixed[1].failoverSeconds: has no effect"),
+    ],
+)
+def test_config_check_reads_an_items_value(edit, code, message):
+    body = network(ranges=["192.0.2.0/24", "2001:db8::/64"], **edit)
+
+    result = CliRunner().invoke(main, ["config", "check", "-"], json.dumps(body))
+
+    assert result.exit_code == code, result.output
+    assert message in result.output if message else "failoverSeconds" not in result.output

@@ -10,6 +10,7 @@ from pathlib import Path
 from dragoman_addresses.pool._reservations import Reservation
 from dragoman_addresses.spec import StoredPool
 from dragoman_kit import netns
+from dragoman_kit.annotations import PoolAnnotations
 from dragoman_kit.claims import StatusData
 from dragoman_kit.pools import ipset
 from dragoman_testkit import objects
@@ -85,9 +86,9 @@ class Service:
         self.write_network(has_failover=has_failover, has_item=has_item)
 
         def is_applied():
-            pool = StoredPool.of(self._api.stored_object("addresspools", self.name)).pool
-            is_fixed = ipset.number(self.address) in pool.fixed_addresses
-            return (bool(pool.failover_seconds), is_fixed) == (has_failover, has_item)
+            body = self._api.stored_object("addresspools", self.name)
+            is_fixed = ipset.number(self.address) in StoredPool.of(body).pool.fixed_addresses
+            return (bool(PoolAnnotations(body).record.failover_seconds), is_fixed) == (has_failover, has_item)
 
         await eventually(is_applied, "the edit applies", TIMEOUT, pause=0.2)
 

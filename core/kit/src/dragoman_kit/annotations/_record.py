@@ -58,12 +58,12 @@ class PoolRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     failover_seconds: _FailoverSeconds = 0
     """Its Network's ``failoverSeconds``, which is the default for the items of ``fixed``."""
     item_failover_seconds: dict[str, _FailoverSeconds] = msgspec.field(default_factory=dict)
-    """The ``failoverSeconds`` of the items that have their own, by ``FixedItem.key``."""
+    """The ``failoverSeconds`` of the items that have their own, by ``FixedSpec.key``."""
 
     def with_failover(self, items: Iterable[FixedItem]) -> tuple[FixedItem, ...]:
         """Return the items of the pool's spec, each with the ``failoverSeconds`` that applies to it."""
         own, default = self.item_failover_seconds, self.failover_seconds
-        return tuple(item._replace(failover_seconds=own.get(item.key, default)) for item in items)
+        return tuple(item._replace(failover_seconds=own.get(item.spec.key, default)) for item in items)
 
 
 def read_record[R: (FragmentRecord, PoolRecord)](body: JsonObject, record_type: type[R]) -> R:

@@ -77,6 +77,11 @@ class FixedSpec:
         if faults := [Fault(path, message) for path, message in self._errors() if message]:
             raise InvalidConfig(faults)
 
+    @property
+    def key(self) -> str:
+        """What identifies the item in its pool's record."""
+        return self.addresses[0]
+
     def _errors(self) -> Iterator[tuple[str, str | None]]:
         yield "namespace", rules.dns_label(self.namespace)
         if self.stateful_set is not None:
@@ -128,11 +133,6 @@ class FixedItem(NamedTuple):
     slots: tuple[Slot, ...]
     failover_seconds: int = 0
     """Its own ``failoverSeconds``, or else its Network's, or 0. ``PoolRecord.with_failover`` sets it."""
-
-    @property
-    def key(self) -> str:
-        """What identifies it in its pool's record."""
-        return self.spec.addresses[0]
 
     @property
     def fails_over(self) -> bool:

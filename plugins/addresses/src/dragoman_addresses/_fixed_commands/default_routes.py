@@ -27,9 +27,9 @@ def notes(standbys: Sequence[StandbyLink], sources: Sources, pools: Mapping[str,
     """Yield at most one note for each pool. An item that fails over counts also if the input lacks its workload."""
     for pool in pools.values():
         own = [standby for standby in standbys if standby.link.pool == pool.name]
-        seen = {standby.item.key for standby in own}
+        seen = {standby.item.spec.key for standby in own}
         if pool.of_network:
-            unseen = (item for item in pool.fixed if item.fails_over and item.key not in seen)
+            unseen = (item for item in pool.fixed if item.fails_over and item.spec.key not in seen)
             own += (StandbyLink(item, sources.link(pool.name)) for item in unseen)
 
         cut_off = {

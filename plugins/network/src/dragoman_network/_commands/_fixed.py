@@ -38,7 +38,7 @@ def sections(pool: JsonObject, devices: Iterable[PodDevice] | None) -> Iterator[
     """Yield the section if the pool in force has items. ``devices`` is None if the claims are unknown."""
     if not (items := _failover.items(object_at(pool, "spec"))):
         return
-    seconds = PoolAnnotations(pool).record.failover_seconds
+    items = PoolAnnotations(pool).record.with_failover(items)
     by_address = _users_by_address(devices or ())
     nobody = _User(role="", pod="unknown" if devices is None else "none", node="")
 
@@ -47,12 +47,12 @@ def sections(pool: JsonObject, devices: Iterable[PodDevice] | None) -> Iterator[
     for item in items:
         users = {slot: _users(slot, by_address) for slot in item.slots}
         held += sum(map(_has_holder, users.values()))
-        failover = {"failover": f"after {seconds} s" if seconds and item.allows_standby else ""}
+        failover = {"failover": f"after {item.failover_seconds} s" if item.fails_over else ""}
         rows += (row | failover for row in _rows(item, users, nobody))
 
     total = sum(len(item.slots) for item in items)
     summary = f"{total}, whose holders are unknown" if devices is None else f"{held} of {total} in use"
-    if seconds and not any(item.allows_standby for item in items):
+    if any(item.failover_seconds for item in items) and not any(item.allows_standby for item in items):
         summary += f"; {_failover.NO_ITEM}"
     yield Section(key="fixed", summary=summary, rows=rows)
 

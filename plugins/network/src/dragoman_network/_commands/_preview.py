@@ -75,10 +75,9 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
 
 def _edit(network: Translation, old: JsonObject, new: JsonObject) -> Iterator[str]:
     """Yield which pods an edit of the spec concerns."""
-    if old | {_failover.KEY: None} != new | {_failover.KEY: None}:
+    if _failover.without_field(old) != _failover.without_field(new):
         yield f"network {network.name} changes for new pods; running pods keep their links and addresses"
-    if old.get(_failover.KEY) != new.get(_failover.KEY):
-        yield _failover.consequence(network)
+    yield from _failover.consequences(network, old)
 
 
 def _full_spec(network: JsonObject | None, objects: ObjectReader) -> JsonObject:

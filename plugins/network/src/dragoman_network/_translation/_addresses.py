@@ -5,11 +5,13 @@ several subnets of one IP family, a route's gateway depends on the pod's address
 """
 
 from collections.abc import Iterator
+from dataclasses import replace
 from ipaddress import ip_address, ip_network
 from typing import Final
 
 from dragoman_hookspecs import JsonObject
 from dragoman_kit import schema
+from dragoman_kit.annotations import PoolRecord
 from dragoman_kit.networks import stays_on_link
 from dragoman_kit.pools.fixed import without_repeated_macs
 from dragoman_network._translation import _default_routes
@@ -20,6 +22,7 @@ _DEFAULT: Final = {4: "0.0.0.0/0", 6: "::/0"}
 
 def pool_spec(spec: NetworkSpec) -> JsonObject:
     """Return the ``spec`` of the AddressPool of a Network with ranges."""
+    without_failover = [replace(item, failover_seconds=None) for item in spec.fixed]
     pool: JsonObject = {
         "ranges": list(_ranges(spec)),
         "groupBy": spec.group_by if spec.groups_have_ranges else "",
@@ -27,9 +30,15 @@ def pool_spec(spec: NetworkSpec) -> JsonObject:
         "namespaces": list(spec.namespaces),
         "namespaceSelector": spec.namespace_selector and schema.encode(spec.namespace_selector),
         "stable": spec.stable,
-        "fixed": [schema.encode(item) for item in without_repeated_macs(spec.fixed)],
+        "fixed": [schema.encode(item) for item in without_repeated_macs(without_failover)],
     }
     return {key: value for key, value in pool.items() if value} | dict(spec.address_pool)
+
+
+def pool_record(spec: NetworkSpec) -> PoolRecord:
+    """Return what the pool has beside its ``spec``, because older agents would refuse it there."""
+    of_items = {item.key: item.failover_seconds for item in spec.fixed if item.failover_seconds}
+    return PoolRecord(failover_seconds=spec.failover_seconds or 0, item_failover_seconds=of_items)
 
 
 def class_routes(spec: NetworkSpec) -> list[tuple[int, JsonObject]]:

@@ -87,5 +87,5 @@ def _message(seen: Observed, decision: Decision, notice: Notice, cause: Cause) -
         )
     return (
         f"{title} cannot fail over, because node {seen.reservation.holders[0].node} has not released it; "
-        f"check that its agent runs and is up to date, and that pod {pod} lacks the capability NET_ADMIN"
+        f"check that its agent runs and is up to date; pod {pod} keeps it if it has NET_ADMIN or belongs to a Job"
     )
