@@ -6,6 +6,7 @@ import signal
 import sys
 
 import pytest
+import yaml
 
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox.agent_process import spawn
@@ -100,3 +101,33 @@ async def test_too_many_devices_are_not_built_at_a_first_start_or_at_a_reload(ma
     await eventually(is_refused, "the change is refused")
     harness.reload(deviceManagerConfigs={"macvlan": {"ifaces": [{"parentIfName": "absent", "count": 5000}]}})
     await eventually(lambda: "gives this manager 5000 devices" in harness.agent.log.read_text(), "the agent warns")
+
+
+async def test_config_show_hides_a_token_and_says_what_waits_for_a_restart(make_harness):
+    harness = await make_harness(pluginConfigs={"vault": {"token": "hunter2"}})
+    await harness.start()
+    settings = yaml.safe_load(harness.node.settings_file.read_text())
+
+    async def reload(token, reason):
+        settings["pluginConfigs"]["vault"]["token"] = token
+        harness.write_settings(json.dumps(settings))
+        harness.agent.send(signal.SIGHUP)
+
+        async def message():
+            problems = (await harness.agent.ask("overview"))["problems"]
+            return next((problem["message"] for problem in problems if problem["reason"] == reason), None)
+
+        return await eventually(message, f"the agent reports {reason}")
+
+    settings.setdefault("limits", {})["assignAddresses"] = 22
+    assert await reload("hunter2", "RestartRequired") == "a restart is needed for limits.assignAddresses"
+    assert "pluginConfigs.vault.token: has the placeholder" in await reload("<redacted>", "InvalidSettings")
+    assert "hunter2" in next(harness.node.folder.rglob("last-good-settings.json")).read_text()
+
+    settings["deviceManagerConfigs"]["macvaln"] = {}  # keeps the new token from coming into force
+    await reload("hunter3", "InvalidSettings")
+    on_disk, in_force = await harness.run("config", "show"), await harness.run("config", "show", "--in-force")
+    assert "on disk it is 22.0, which waits for a restart" in on_disk.err
+    assert "on disk it is another value" in on_disk.err
+    assert "a restart is needed for limits.assignAddresses" in in_force.err
+    assert "hunter" not in on_disk.out + on_disk.err + in_force.out + in_force.err

@@ -97,7 +97,7 @@ async def node_config_has_a_controllers_section(node):
     edit(node, "nodeconfigs", node.node.name)
 
 
-@fault("RestartRequired", naming=["health"])
+@fault("RestartRequired", naming=["health.interval"])
 async def key_is_read_only_at_start(node):
     await node.running_pod("app", "dummy")
     node.configure(health={"interval": 20})

@@ -1,6 +1,7 @@
 """``dragoman config show``."""
 
 import json
+from dataclasses import dataclass, field
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -12,7 +13,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from dragoman.cli.main import main
-from dragoman.settings import check_file
+from dragoman.settings import SettingsError, check_file
+from dragoman.settings.redaction import hide_credentials
+from dragoman_hookspecs import HOST_ONLY, NodeService
+from dragoman_hookspecs.values import Seconds
 
 
 @pytest.fixture
@@ -121,3 +125,83 @@ def test_show_warns_of_what_is_ignored(folder: Path) -> None:
     assert result.exit_code == 0
     assert "20.txt is not read" in result.stderr
     assert "DRAGOMAN_PORT is ignored" in result.stderr
+
+
+@pytest.mark.parametrize(
+    ("section", "warning"),
+    [
+        ("macvaln: {}", "deviceManagerConfigs.macvaln: no installed plugin reads it; did you mean macvlan?"),
+        ("policy: {}", "deviceManagerConfigs.policy: belongs under pluginConfigs"),
+        ("dummy: {cuont: 1}", "deviceManagerConfigs.dummy.cuont: is not a known key"),
+    ],
+)
+def test_show_warns_of_what_the_agent_refuses_and_still_prints(folder: Path, section: str, warning: str) -> None:
+    (drop_in := folder / "conf.d" / "20.yaml").write_text(f"deviceManagerConfigs: {{{section}}}")
+    result = show(folder, "-o", "json")
+    assert (result.exit_code, result.stderr.count("Warning")) == (0, 1)  # none for the unknown section zzz
+    assert f"Warning: {drop_in}: {warning}" in result.stderr
+    assert json.loads(result.stdout)
+
+
+@pytest.mark.parametrize("output", ["table", "json", "yaml"])
+def test_show_hides_a_token_in_each_format(folder: Path, output: str) -> None:
+    result = show(folder, "-o", output, DRAGOMAN_PLUGIN_CONFIGS__ZZZ__TOKEN="hunter2")
+    assert "hunter2" not in result.output
+    assert result.stdout.count("<redacted>") == 1
+
+
+def test_shown_yaml_with_hidden_values_is_refused_with_their_keys(folder: Path) -> None:
+    section = "{token: hunter2, servers: [{url: 'https://me:hunter2@a.example.com'}]}"
+    (folder / "conf.d" / "20.yaml").write_text(f"pluginConfigs: {{zzz: {section}}}")
+    (saved := folder / "saved.yaml").write_text(show(folder, "-o", "yaml").stdout)
+    with pytest.raises(SettingsError, match="has the placeholder <redacted>") as refusal:
+        check_file(saved)
+    paths = {fault.path for fault in refusal.value.faults}
+    assert paths == {"pluginConfigs.zzz.token", "pluginConfigs.zzz.servers[0].url"}
+
+
+@dataclass(frozen=True, kw_only=True)
+class VaultSettings:
+    login: str | None = field(default=None, metadata=HOST_ONLY)
+    program: str = field(default="vault", metadata=HOST_ONLY)
+    client_key: Path | None = None
+    token: str = ""
+    token_seconds: Seconds = 60
+
+
+@pytest.mark.parametrize(
+    ("section", "shown"),
+    [
+        ({"token": "/hunter2"}, {"token": "<redacted>"}),
+        ({"token": 1234}, {"token": "<redacted>"}),
+        ({"login": "hunter2"}, {"login": "<redacted>"}),
+        ({"logn": "hunter2"}, {"logn": "<redacted>"}),
+        ({"login": "https://me:hunter2@a"}, {"login": "https://<redacted>@a"}),
+        ({"auth": {"pin": "1", "caFile": "/ca"}}, {"auth": {"pin": "<redacted>", "caFile": "/ca"}}),
+        ({"tokens": ["a", "b"]}, {"tokens": ["<redacted>", "<redacted>"]}),
+        ({"args": ["--password", "x", "-v"]}, {"args": ["--password", "<redacted>", "-v"]}),
+        ({"env": [{"name": "TOKEN", "value": "x"}]}, {"env": [{"name": "TOKEN", "value": "<redacted>"}]}),
+        ({"password:hunter2": 1}, {"password:<redacted>": "<redacted>"}),
+    ],
+)
+def test_credentials_are_hidden(section: dict[str, object], shown: dict[str, object]) -> None:
+    assert hidden(section) == shown
+
+
+@pytest.mark.parametrize(
+    "section",
+    [
+        {"token": "", "useToken": True, "password": None},
+        {"tokenFile": "/run/token", "secretName": "a", "servers": [{"tokenPath": "/a"}]},
+        {"clientKey": "/etc/client.pem", "tokenSeconds": 30},
+        {"program": "vault", "login": "https://a.example.com"},
+        {"program": "/opt/vault"},
+    ],
+)
+def test_paths_and_other_values_stay(section: dict[str, object]) -> None:
+    assert hidden(section) == section
+
+
+def hidden(section: dict[str, object]) -> object:
+    plugin = NodeService(settings_key="secrets", settings=VaultSettings, create=object)
+    return hide_credentials({"pluginConfigs": {"secrets": section}}, [plugin])["pluginConfigs"]["secrets"]

@@ -62,6 +62,15 @@ def test_the_help_ends_with_where_to_start() -> None:
     assert last_paragraph.strip().startswith('New here? Run "dragoman sandbox".')
 
 
+def test_the_help_advises_no_command_that_is_missing(install: Callable[[str, str], None]) -> None:
+    install("testkit", "")
+    install("explain", "")
+
+    last_paragraph = CliRunner().invoke(main, ["--help"]).stdout.rpartition("\n\n")[2]
+
+    assert last_paragraph.strip() == 'Something wrong? Run "dragoman status".'
+
+
 def test_the_command_of_a_missing_plugin_names_its_package(install: Callable[[str, str], None]) -> None:
     install("testkit", "")
     install("check", "")

@@ -66,6 +66,7 @@ async def test_files_and_node_config_are_validated_separately(live, main, file, 
 async def test_a_key_that_needs_a_restart_keeps_its_value_and_origin(live):
     await reload(live, {"inventory": {"interval": 5}})
     assert (live.now.inventory.interval, live.need_restart) == (60, ("inventory",))
+    assert list(live.waiting) == ["inventory.interval"]
     assert live.loaded.origin("inventory.interval") == "defaults"
 
 

@@ -55,6 +55,10 @@ class Program(PluginGroup):
         """Write the commands, grouped by task."""
         overview.write_commands(formatter, self.help_lines(ctx))
 
+    def format_epilog(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
+        """Write where to start."""
+        overview.write_where_to_start(formatter, self.list_commands(ctx))
+
     def main(self, *args: Any, **kwargs: Any) -> Any:
         """Run the program; output that cannot be written is an error."""
         gc.set_threshold(10_000)  # with Python's default, collections slow an agent's start
@@ -98,9 +102,7 @@ def _configure_logs(*, debug: bool) -> None:
     logs.configure("debug" if debug else "warning")
 
 
-@click.group(
-    "dragoman", cls=Program, epilog=overview.WHERE_TO_START, context_settings={"help_option_names": ["-h", "--help"]}
-)
+@click.group("dragoman", cls=Program, context_settings={"help_option_names": ["-h", "--help"]})
 @click.option(
     "--config",
     type=click.Path(path_type=Path),

@@ -1,6 +1,6 @@
 """What ``dragoman --help`` shows below its options: the commands by task, and where to start."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 
 import click
 
@@ -23,12 +23,6 @@ _SECTIONS = {
 }
 """Dragoman's own commands and those of the standard plugins. Within a section, the most used come first."""
 
-WHERE_TO_START = """\
-\b
-New here? Run "dragoman sandbox". It needs no cluster.
-Something wrong? Run "dragoman status", or "dragoman explain pod NAME"."""
-"""The end of the help. click keeps the lines of a paragraph that begins with a backspace."""
-
 
 def write_commands(formatter: click.HelpFormatter, help_lines: Mapping[str, str]) -> None:
     """Write each command with its line of help. Third parties' commands get a last section of their own."""
@@ -41,3 +35,15 @@ def write_commands(formatter: click.HelpFormatter, help_lines: Mapping[str, str]
         if rows := [(name.ljust(width), help_lines[name]) for name in names if name in help_lines]:
             with formatter.section(title):
                 formatter.write_dl(rows)
+
+
+def write_where_to_start(formatter: click.HelpFormatter, commands: Collection[str]) -> None:
+    """Write the end of the help, which advises only these ``commands``, the installed ones."""
+    formatter.write_paragraph()
+    with formatter.indentation():
+        if "sandbox" in commands:
+            formatter.write_text('New here? Run "dragoman sandbox". It needs no cluster.')
+        if "explain" in commands:
+            formatter.write_text('Something wrong? Run "dragoman status", or "dragoman explain pod NAME".')
+        else:
+            formatter.write_text('Something wrong? Run "dragoman status".')

@@ -69,7 +69,9 @@ class LiveSettings:
         self.node_config_error = ""
         """Why the newest NodeConfig was rejected."""
         self.need_restart: tuple[str, ...] = ()
-        """The keys whose new value is accepted but not in force."""
+        """The top-level keys whose new value is accepted but not in force."""
+        self.waiting: JsonObject = {}
+        """Each of those new values, by its full key, such as ``limits.attachDevice``."""
         self.after_restart: Settings | None = None
         """The settings with those new values, if a reload has found any."""
 
@@ -161,6 +163,7 @@ class LiveSettings:
     def keep_driver(self, name: str) -> None:
         """Continue under the driver name of the prepared claims; the configured one waits for a later restart."""
         only_the_name = check(Stack([Layer(KEPT_LAYER, {"driverName": name})]))
+        self.waiting = {"driverName": self.now.driver_name}
         self.loaded = self.loaded.keeping(only_the_name, ["driver_name"])
         self.need_restart = ("driverName",)
 

@@ -7,7 +7,7 @@ NodeConfig from the API server.
 """
 
 import asyncio
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Mapping
 
 from loguru import logger
 
@@ -15,9 +15,11 @@ from dragoman.aio.clock import Clock
 from dragoman.reload.live_settings import LiveSettings
 from dragoman.settings import Loaded, Settings
 from dragoman.settings.installed import Installed
+from dragoman.settings.layers import walk
 from dragoman.settings.loading import Files
 from dragoman.settings.verdict import evaluate
 from dragoman_hookspecs import DragomanError, JsonObject, json_key
+from dragoman_kit.schema import dotted
 
 type Apply = Callable[[Settings], Awaitable[None]]
 """Passes settings to the plugins, or raises ``DragomanError`` and leaves the old ones in place."""
@@ -54,7 +56,7 @@ class Reloader:
                 raise
             live.notify()
             if not live.file_error and not live.node_config_error:
-                waiting = ", ".join(live.need_restart)
+                waiting = ", ".join(live.waiting)
                 logger.info("settings are reloaded{}", f"; a restart is needed for {waiting}" if waiting else "")
 
     async def _reload(self, installed: Installed) -> None:
@@ -118,3 +120,10 @@ class Reloader:
         live.loaded = new.keeping(live.loaded, waiting)
         live.need_restart = tuple(map(json_key, waiting))
         live.after_restart = new.settings if waiting else None
+
+        in_force = dict(walk(live.loaded.effective()))
+        live.waiting = {
+            dotted(path): value
+            for path, value in walk(new.effective())
+            if not isinstance(value, Mapping) and value != in_force.get(path)
+        }

@@ -8,7 +8,7 @@ A *drop-in* is a further settings file in that folder.
 
 import dataclasses
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from enum import Enum
 from pathlib import Path
@@ -26,6 +26,7 @@ from dragoman.settings.unpooled import unpooled_entries
 from dragoman_hookspecs import Descriptor, Fault, InvalidConfig, JsonObject, json_key
 from dragoman_kit import schema
 from dragoman_kit.json_access import object_at
+from dragoman_kit.redaction import REDACTED
 from dragoman_kit.schema import dotted, types_at
 
 
@@ -194,12 +195,23 @@ def empty_values(raw: JsonObject, plugins: Sequence[Descriptor], base: str = "")
     return list(dict.fromkeys(faults))  # several plugins may share a section
 
 
+def redacted_values(data: object, path: tuple[schema.Segment, ...] = ()) -> Iterator[Fault]:
+    """Yield an error for each value that was copied from an output in which it is hidden."""
+    if isinstance(data, str) and REDACTED in data:
+        yield Fault(dotted(path), f"has the placeholder {REDACTED}; write the real value, or remove the key")
+    elif isinstance(data, Mapping | list):
+        for step, child in data.items() if isinstance(data, Mapping) else enumerate(data):
+            yield from redacted_values(child, (*path, step))
+
+
 def check(stack: Stack, plugins: Sequence[Descriptor] = ()) -> Loaded:
     """Validate the merged values of a stack. Raises ``SettingsError`` with the path and layer of every error.
 
     The sections of the ``plugins`` are searched for empty values.
     """
     origins, raw = stack.origins(), merged(stack, plugins)
+    if placeholders := list(redacted_values(raw)):
+        raise SettingsError(stack.located(placeholders))
     try:
         settings = schema.decode(Settings, raw)
     except InvalidConfig as error:

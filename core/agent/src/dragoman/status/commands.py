@@ -109,7 +109,9 @@ class Commands:
         values = loaded.effective()
         if call.params.get("redact"):
             values = redact_settings(values, self.inspector.plugin_set.descriptors)
-        return {"values": values, "origins": loaded.origins}
+        answer = {"values": values, "origins": loaded.origins}
+        # Only on request, because the commands of earlier releases fail on a further key.
+        return {**answer, "waiting": self.inspector.live.waiting} if call.params.get("waiting") else answer
 
     async def _verify(self, _: Call) -> VerifyResult:
         """Answer ``dragoman allocations --verify``."""

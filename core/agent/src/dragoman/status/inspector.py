@@ -306,7 +306,7 @@ class Inspector:
             if in_use := list(blocked_in_use.problems(self.plugin_set.statuses, self.ledger, after_restart)):
                 return in_use
 
-        message = f"a restart is needed for {', '.join(live.need_restart)}"
+        message = f"a restart is needed for {', '.join(live.waiting)}"
         advice = "drain the node, then restart the agent" if "driverName" in live.need_restart else "restart the agent"
         return [ReportedProblem(reason="RestartRequired", message=message, advice=advice)]
 

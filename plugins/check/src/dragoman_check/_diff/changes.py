@@ -8,7 +8,7 @@ A ``Merged`` is one node's settings. Its ``loaded`` is the result of merging the
 what the ConfigFragments add to that.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from dragoman.settings import list_items
@@ -17,12 +17,13 @@ from dragoman.settings.installed import MANAGER_PART
 from dragoman.settings.kinds import NODE_CONFIG
 from dragoman.settings.layers import DEFAULTS, Path, Stack
 from dragoman.settings.loading import merged
+from dragoman.settings.redaction import hide_credentials
 from dragoman_check._diff.nodes import Merged
 from dragoman_check._diff.report import Group, Overridden, Setting
-from dragoman_hookspecs import JsonObject, json_key
+from dragoman_hookspecs import Descriptor, JsonObject, json_key
 from dragoman_kit import schema
 from dragoman_kit.json_access import object_at
-from dragoman_kit.redaction import redact, redact_text
+from dragoman_kit.redaction import redact_text
 from dragoman_kit.schema import dotted
 
 
@@ -36,7 +37,7 @@ class _Difference(NamedTuple):
     after: Any
 
 
-def compare(before: Merged, after: Merged) -> Group:
+def compare(before: Merged, after: Merged, plugins: Sequence[Descriptor]) -> Group:
     """Return what differs, as a group without nodes."""
     group = Group(
         overridden=list(_overridden(before, after)), problems=list(map(redact_text, _problems(before, after)))
@@ -51,8 +52,8 @@ def compare(before: Merged, after: Merged) -> Group:
         fragment = titles.get((path, item))
         setting = Setting(
             path=f"{dotted(path)}[{item}]" if item else dotted(path),
-            before=_redacted(path, old),
-            after=_redacted(path, new),
+            before=_redacted(path, old, plugins),
+            after=_redacted(path, new, plugins),
             layer=fragment or _layer(after, path),
             needs_restart=path[0] in restart_keys,
         )
@@ -131,10 +132,13 @@ def _problems(before: Merged, after: Merged) -> Iterator[str]:
             yield f"{fragment.title} is left out: {'; '.join(map(str, faults))}"
 
 
-def _redacted(path: Path, value: Any) -> Any:
+def _redacted(path: Path, value: Any, plugins: Sequence[Descriptor]) -> Any:
     """Hide the secrets in a value. Any key on the path to it may mark it as a secret."""
     if value is None:
         return None
-    for key in path:
-        (value,) = redact({key: value}).values()
+    for key in reversed(path):
+        value = {key: value}
+    value = hide_credentials(value, plugins)
+    for _ in path:
+        (value,) = value.values()
     return value

@@ -166,7 +166,7 @@ class Forecast:
             for node in nodes:
                 mtu_check.add_node(node, devices.get(node, {}), prospects)
 
-            group = changes.compare(old, new)
+            group = changes.compare(old, new, self._installed.descriptors)
             group.may_add_devices = bool(prospects)
             if group != Group():  # anything changes
                 # Nodes with different layers can still change alike.

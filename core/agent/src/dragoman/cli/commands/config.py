@@ -21,10 +21,12 @@ from dragoman.reload.fragments.composition import compose
 from dragoman.reload.fragments.fragment import of_drop_in, parse
 from dragoman.settings import Loaded, SettingsError
 from dragoman.settings.environment import LAYER_PREFIX
-from dragoman.settings.installed import section_schemas
+from dragoman.settings.installed import Installed, section_schemas
 from dragoman.settings.layers import DEFAULTS, Layer, Path, walk
 from dragoman.settings.loading import with_defaults
+from dragoman.settings.redaction import hide_credentials
 from dragoman.settings.sections import decode_section
+from dragoman.settings.verdict import evaluate
 from dragoman_hookspecs import DragomanError, InvalidConfig
 from dragoman_kit.commands.terminal import printable, table
 from dragoman_kit.labels import LabelSelector
@@ -42,6 +44,9 @@ class _Setting(NamedTuple):
 
     origin: str | None = None
     value: Any = None
+    """The value to print, without credentials."""
+    actual: Any = None
+    """The value to compare."""
 
 
 type _Leaves = Mapping[Path, _Setting]
@@ -61,35 +66,38 @@ def show_config(options: Options, output: str, in_force: bool) -> None:
     """Show every setting on disk and its layer, then those for which the running agent uses another value.
 
     The table has the values that were set first, then the defaults. As YAML, the output is a settings file with the
-    layers and the plugins' defaults as comments.
+    layers and the plugins' defaults as comments. Credentials are shown as <redacted>, which no settings may contain.
     """
     if in_force:
-        answer = ask(options, "settings")
-        _print(_leaves(**answer), _plugin_leaves(answer["values"]), output)
+        _show_in_force(options, output)
         return
 
     try:
-        running = _leaves(**ask(options, "settings", seconds=5))
+        running = ask(options, "settings", {"waiting": True}, seconds=5)
     except DragomanError:
         running = None
     try:
         loaded = options.source.load()
-        drop_ins = options.source.read_files().fragments
+        files = options.source.read_files()
     except SettingsError as error:
         if running is None:
             raise
         raise DragomanError(f"{error} (config show --in-force shows what the running agent uses)") from error
 
+    installed = descriptors.find(blocked=loaded.settings.blocked_plugins)
+    # Loading checks only the agent's own keys. The agent also refuses a misspelt name, and an error in a section.
+    refused = evaluate(options.source, files, None, installed).faults
     # ``losses`` are the values of one layer that a later layer overrides.
-    for warning in (*loaded.warnings, *map(str, loaded.losses)):
-        click.echo(f"Warning: {printable(warning)}", err=True)
-    if drop_ins:
-        loaded = _with_fragments(loaded, drop_ins)
-    on_disk = _leaves(loaded.effective(), loaded.origins)
-    _print(on_disk, _plugin_leaves(loaded.effective()), output)
+    for warning in (*refused, *loaded.warnings, *loaded.losses):
+        click.echo(f"Warning: {printable(str(warning))}", err=True)
+    if files.fragments:
+        loaded = _with_fragments(loaded, files.fragments, installed)
+    on_disk = _shown_leaves(loaded.effective(), loaded.origins, installed)
+    _print(on_disk, _plugin_leaves(loaded.effective(), installed), output)
 
     if running is not None:
-        _print_differences(on_disk, running)
+        used = _shown_leaves(running["values"], running["origins"], installed)
+        _print_differences(on_disk, used, running.get("waiting", {}))
     elif all(origin.startswith(LAYER_PREFIX) for origin in loaded.origins.values()):  # only the environment sets any
         shown = "the defaults and your environment" if loaded.origins else "the defaults"
         click.echo(
@@ -99,9 +107,17 @@ def show_config(options: Options, output: str, in_force: bool) -> None:
         )
 
 
-def _with_fragments(loaded: Loaded, drop_ins: Sequence[Layer]) -> Loaded:
+def _show_in_force(options: Options, output: str) -> None:
+    answer = ask(options, "settings", {"waiting": True})
+    values = answer["values"]
+    installed = descriptors.find(blocked=values["blockedPlugins"])
+    _print(_shown_leaves(values, answer["origins"], installed), _plugin_leaves(values, installed), output)
+    if waiting := answer.get("waiting"):
+        click.echo(printable(f"Note: a restart is needed for {', '.join(waiting)}"), err=True)
+
+
+def _with_fragments(loaded: Loaded, drop_ins: Sequence[Layer], installed: Installed) -> Loaded:
     """Add the entries of the fragments in ``conf.d``, and note what the settings cannot show."""
-    installed = descriptors.find(blocked=loaded.settings.blocked_plugins)
     fragments = [parse(of_drop_in(file), installed) for file in drop_ins]
     for_all_nodes = [fragment for fragment in fragments if fragment.selector == LabelSelector()]
     composition = compose(loaded.settings, for_all_nodes)
@@ -119,25 +135,26 @@ def _with_fragments(loaded: Loaded, drop_ins: Sequence[Layer]) -> Loaded:
     return composition.on_top_of(loaded)
 
 
-def _leaves(values: Mapping[str, Any], origins: Mapping[str, str]) -> _Leaves:
+def _shown_leaves(values: Mapping[str, Any], origins: Mapping[str, str], installed: Installed) -> _Leaves:
     """Flatten nested settings. ``origins`` has the layer of each value that is not a default, by its dotted path."""
+    actual = dict(walk(values))
     return {
-        path: _Setting(origins.get(dotted(path), DEFAULTS), value)
-        for path, value in walk(values)
+        path: _Setting(origins.get(dotted(path), DEFAULTS), value, actual.get(path))
+        for path, value in walk(hide_credentials(values, installed.descriptors))
         if not value or not isinstance(value, Mapping)
     }
 
 
-def _plugin_leaves(values: Mapping[str, Any]) -> _Leaves:
+def _plugin_leaves(values: Mapping[str, Any], installed: Installed) -> _Leaves:
     """Return the settings of the installed plugins with their defaults, except for sections that are not valid."""
     sections: dict[str, dict[str, Any]] = {}
-    for part, schemas in section_schemas(descriptors.installed(blocked=values.get("blockedPlugins", ()))).items():
+    for part, schemas in section_schemas(installed.descriptors).items():
         for key, schema in sorted(schemas.items()):
             with contextlib.suppress(InvalidConfig):
                 _, settings = decode_section(schema, values.get(part, {}).get(key), key)
                 if complete := with_defaults(settings):
                     sections.setdefault(part, {})[key] = complete
-    return _leaves(sections, {})
+    return _shown_leaves(sections, {}, installed)
 
 
 def _print(leaves: _Leaves, of_plugins: _Leaves, output: str) -> None:
@@ -147,15 +164,16 @@ def _print(leaves: _Leaves, of_plugins: _Leaves, output: str) -> None:
     elif output == "yaml":
         _print_settings_file(leaves)
         # As comments, because a section would turn its plugin on.
-        for path, (origin, value) in defaults.items():
+        for path, (origin, value, _) in defaults.items():
             click.echo(f"# {printable(dotted(path))}: {_quoted(value)}  # {origin}")
     else:
-        show(_COLUMNS, [(dotted(path), *setting) for path, setting in {**leaves, **defaults}.items()], output)
+        rows = [(dotted(path), origin, value) for path, (origin, value, _) in {**leaves, **defaults}.items()]
+        show(_COLUMNS, rows, output)
 
 
 def _print_table(leaves: _Leaves) -> None:
     rows = []
-    for path, (origin, value) in sorted(leaves.items(), key=lambda leaf: leaf[1].origin == DEFAULTS):
+    for path, (origin, value, _) in sorted(leaves.items(), key=lambda leaf: leaf[1].origin == DEFAULTS):
         # Without brackets, a list of one name would look like a string.
         shown = json.dumps(value, ensure_ascii=False) if isinstance(value, list | tuple) else value
         rows.append((dotted(path), origin, shown))
@@ -167,7 +185,7 @@ def _print_settings_file(leaves: _Leaves) -> None:
     """Print the settings as YAML, with the layer of each value as a comment."""
     # Each key is printed once, for the first setting below it. ``opened`` has the paths that were printed.
     opened: set[Path] = set()
-    for path, (origin, value) in leaves.items():
+    for path, (origin, value, _) in leaves.items():
         for depth, key in enumerate(path):
             prefix = path[: depth + 1]
             if prefix in opened:
@@ -180,15 +198,25 @@ def _print_settings_file(leaves: _Leaves) -> None:
                 click.echo(f"{lead}:")
 
 
-def _print_differences(on_disk: _Leaves, running: _Leaves) -> None:
-    """Print where the running agent differs from the disk, on standard error so that the output stays a document."""
+def _print_differences(on_disk: _Leaves, running: _Leaves, waiting: Mapping[str, Any]) -> None:
+    """Print where the running agent differs from the disk, on standard error so that the output stays a document.
+
+    ``waiting`` has the values that the agent will use after a restart, by dotted path.
+    """
     for path in {**on_disk, **running}:
         disk, used = on_disk.get(path, _Setting()), running.get(path, _Setting())
         # An empty object on one side is skipped: the keys that the other side has there are listed by themselves.
-        if disk.value != used.value and {} not in (disk.value, used.value):
-            used_text = f"{_quoted(used.value)} (from {used.origin})" if used.origin else "not set"
-            disk_text = _quoted(disk.value) if disk.origin else "not set"
-            click.echo(printable(f"In force: {dotted(path)} is {used_text}; on disk it is {disk_text}"), err=True)
+        if disk.actual == used.actual or {} in (disk.actual, used.actual):
+            continue
+
+        key = dotted(path)
+        used_text = f"{_quoted(used.value)} (from {used.origin})" if used.origin else "not set"
+        disk_text = _quoted(disk.value) if disk.origin else "not set"
+        if disk.value == used.value:  # They differ only in a credential.
+            disk_text = "another value"
+        if key in waiting and waiting[key] == disk.actual:
+            disk_text += ", which waits for a restart of the agent"
+        click.echo(printable(f"In force: {key} is {used_text}; on disk it is {disk_text}"), err=True)
 
 
 def _quoted(value: Any) -> str:

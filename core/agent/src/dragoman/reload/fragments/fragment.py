@@ -19,7 +19,7 @@ from dragoman.settings.host_only import host_only_paths
 from dragoman.settings.installed import MANAGER_PART, Installed
 from dragoman.settings.kinds import CONFIG_FRAGMENT
 from dragoman.settings.layers import Layer
-from dragoman.settings.loading import empty_values
+from dragoman.settings.loading import empty_values, redacted_values
 from dragoman_hookspecs import DeviceManager, Fault, InvalidConfig, JsonObject
 from dragoman_kit import schema
 from dragoman_kit.annotations import ClosedWire, FragmentAnnotations
@@ -221,6 +221,7 @@ def parse(source: JsonObject, installed: Installed) -> Fragment:
     entries: list[Entry] = []
     # The devices of a pool that matches nothing would go into the default pool, so the whole fragment is left out.
     faults = empty_values(spec["spec"], installed.descriptors, "spec.spec")
+    faults += redacted_values(spec["spec"], ("spec", "spec"))
     unknown: list[str] = []
     for key, section in additions.device_manager_configs.items():
         if key in managers:

@@ -261,7 +261,7 @@ class NodeStatusWriter:
         if live.node_config_error:
             return "InvalidSpec", live.node_config_error
         spec = (live.node_config or {}).get("spec", ())
-        waiting = ", ".join(f"spec.{key}" for key in live.need_restart if key in spec)
+        waiting = ", ".join(f"spec.{key}" for key in live.waiting if key.partition(".")[0] in spec)
         message = f"restart the agent to apply {waiting}; the rest is in force" if waiting else ""
         return "RestartRequired", message
 
