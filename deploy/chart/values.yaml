@@ -130,6 +130,7 @@ agent:
   affinity: {}
   podAnnotations: {}
   podLabels: {}
+  # Further environment variables, such as a plugin's token from a Secret: see docs/operate/installing-plugins.md.
   extraEnv: []
   # Each key replaces the chart's own, except that added capabilities join the chart's.
   podSecurityContext: {}

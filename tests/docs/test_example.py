@@ -15,6 +15,7 @@ from click.testing import CliRunner
 from hatchling.builders.sdist import SdistBuilder
 
 from dragoman.cli.options import Options
+from dragoman.settings.loading import Source
 from dragoman_hookspecs import DragomanError
 from dragoman_testkit._starter import new_plugin
 from dragoman_testkit.sandbox.command import sandbox
@@ -26,6 +27,7 @@ NAMES = {
     "link": "my-example",
     "device-node": "chardev-2",
     "link-plugin": "web-group",
+    "address-provider": "my-http-ipam",
     "writer": "netinfo-2",
     "controller": "my-claim-index",
 }
@@ -33,6 +35,7 @@ SHOWN = {
     "link": "qlen 50",
     "device-node": "000000 000000 000000 000000",
     "link-plugin": "group 7",
+    "address-provider": "inet 192.0.2.10/24",
     "writer": "net1 192.0.2.10/24",
     "controller": "sandbox/uplink0-mv0",
 }
@@ -64,7 +67,7 @@ def test_a_new_project_passes_its_tests(kind, tmp_path):
 
     output = python("-m", "pytest", cwd=project, env=install_project(project, tmp_path / "site"))
 
-    assert int(re.search(r"(\d+) passed", output)[1]) > (3 if kind == "controller" else 15)
+    assert int(re.search(r"(\d+) passed", output)[1]) > {"controller": 3, "address-provider": 9}.get(kind, 15)
 
 
 @contextlib.contextmanager
@@ -94,7 +97,7 @@ SLOW = [pytest.mark.soak, pytest.mark.extended]
 @pytest.mark.kernel
 @pytest.mark.parametrize(
     "kind",
-    ["link", "device-node", "writer", "controller", pytest.param("link-plugin", marks=SLOW)],
+    ["link", "device-node", "address-provider", "writer", "controller", pytest.param("link-plugin", marks=SLOW)],
 )
 def test_the_sandbox_commands_of_its_readme_run_a_pod(kind, tmp_path):
     project = generate(NAMES[kind], kind, tmp_path / "project")
@@ -104,10 +107,15 @@ def test_the_sandbox_commands_of_its_readme_run_a_pod(kind, tmp_path):
     )
     python("-m", "dragoman", "config", "check", "settings.yaml", "pod.yaml", cwd=project, env=env)
 
-    with running_sandbox(start, project, env) as config:
+    with running_sandbox(start, project, env) as config, contextlib.ExitStack() as background:
         env["DRAGOMAN_CONFIG"] = str(config)
         for step in steps:
-            python("-m", *step, cwd=project, env=env)
+            if step[-1] == "&":
+                process = subprocess.Popen([sys.executable, "-m", *step[:-1]], cwd=project, env=env)
+                background.enter_context(process)
+                background.callback(process.terminate)
+            else:
+                python("-m", *step, cwd=project, env=env)
         wait_for(config, "pods", "Running")
         if kind == "controller":
             wait_for(config, "configmaps", NAMES[kind])
@@ -129,6 +137,15 @@ def test_the_chart_entry_has_the_name_the_image_and_the_settings_key(kind, tmp_p
         assert [list(sections) for sections in values["settings"].values()] == [["serialPort"]]
     assert 'settings_key="serialPort"' in files["src/dragoman_serial_port/__init__.py"]
     assert 'serial-port = "dragoman_serial_port:plugin"' in files["pyproject.toml"]
+
+
+def test_the_variable_of_a_providers_token_names_its_section(tmp_path):
+    values = yaml.safe_load(contents(generate("net-box", "address-provider", tmp_path))["values.yaml"])
+
+    (variable,) = values["agent"]["extraEnv"]
+    loaded = Source(tmp_path / "absent.yaml", environ={variable["name"]: "abc"}).load()
+
+    assert loaded.settings.plugin_configs == {"netBox": {"token": "abc"}}
 
 
 @pytest.mark.variation

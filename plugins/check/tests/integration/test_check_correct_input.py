@@ -223,7 +223,7 @@ def test_each_example_passes_a_strict_check(example):
 
 
 @pytest.mark.variation
-@pytest.mark.parametrize("kind", ["link", "device-node", "link-plugin"])
+@pytest.mark.parametrize("kind", ["link", "device-node", "link-plugin", "address-provider"])
 def test_a_new_plugin_passes_a_strict_check_before_it_is_installed(tmp_path, monkeypatch, kind):
     monkeypatch.chdir(tmp_path)
     assert CliRunner().invoke(main, ["new-plugin", "vxlan", "--kind", kind]).exit_code == 0

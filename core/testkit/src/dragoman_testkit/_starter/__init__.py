@@ -24,7 +24,8 @@ README.md has the commands for the sandbox and for a cluster."""
     type=click.Choice(list(EXAMPLES)),
     required=True,
     help="A manager of links, a manager of device nodes, a plugin that acts on the links of any manager, "
-    "a writer of files for containers, or a cluster controller with a command.",
+    "a provider of IP addresses from an HTTP service, a writer of files for containers, "
+    "or a cluster controller with a command.",
 )
 @click.option("--image", help="The plugin's image, for the chart entry. [default: dragoman-NAME:0.1.0]")
 @click.option(

@@ -67,6 +67,20 @@ EXAMPLES = {
         probe="exec {name} -- ip link show net1",
         cluster_needs=_ANY_LINK,
     ),
+    "address-provider": Example(
+        name="http-ipam",
+        name_pattern="http-ipam",
+        key_pattern="httpIpam",
+        guide="extend/writing-an-address-provider.md",
+        probe="exec {name} -- ip address show net1",
+        cluster_needs=(
+            "In `values.yaml`, set `url` and `clusterName`. In `pod.yaml`, set the Network's `parent`,\n"
+            "and replace the source `office`. Put the service's token into a Secret:\n\n"
+            "    kubectl --namespace dragoman create secret generic {name} --from-file=token=FILE"
+        ),
+        sandbox_setup="    dragoman sandbox host -- python tests/fake_service.py &\n",
+        sandbox_after="\nAfterwards, stop the service with `kill %1`.\n",
+    ),
     "writer": Example(
         name="netinfo",
         name_pattern="netinfo",
@@ -165,6 +179,7 @@ class Project:
         replacements = {
             rf"dragoman-{example.name}:[\d.]+": self.image,
             rf"(?<=_){_identifier(example.name)}\b": _identifier(self.name),  # as in dragoman_example
+            rf"(?<=__){_identifier(example.name).upper()}(?=__)": _identifier(self.name).upper(),  # in a variable
             rf"\b{example.name}\b|{example.name_pattern}": self.name,
             example.key_pattern: self.key,
         }
