@@ -1,4 +1,4 @@
-"""Removes what may be a secret from settings before they go into the log, a support bundle or the output of ``config``."""
+"""Removes what may be a secret from settings, for the log, support bundles and the ``config`` commands."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import fields, is_dataclass
