@@ -39,6 +39,10 @@ rules:
   - apiGroups: [""]
     resources: [namespaces]
     verbs: [get]
+  # Keep a named claim from further pods once its class no longer admits their namespace.
+  - apiGroups: [resource.k8s.io]
+    resources: [deviceclasses]
+    verbs: [get]
   # Write device status: patch, or update before Kubernetes 1.34.
   - apiGroups: [resource.k8s.io]
     resources: [resourceclaims/status]
@@ -107,7 +111,7 @@ rules:
     verbs: [get]
   - apiGroups: [resource.k8s.io]
     resources: [deviceclasses]
-    verbs: [get, list]
+    verbs: [list]
   # Take and return blocks of address pools.
   - apiGroups: [dragoman.dev]
     resources: [addresspools]

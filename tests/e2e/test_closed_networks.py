@@ -126,3 +126,23 @@ async def test_a_named_claim_passes_to_no_further_pod_once_the_network_is_closed
 
         harness.api.delete("networks", "lan")
         await harness.running("second")
+
+
+async def test_a_named_claim_passes_to_no_further_pod_once_its_hand_written_class_is_closed(make_harness):
+    harness = await make_harness()
+    await harness.start()
+    own = objects.device_class("own", objects.manager_is("dummy"), {"namespaces": ["default"]})
+    harness.apply(own, objects.claim("nic", objects.devices([objects.request("net", "own")])))
+    harness.apply(objects.pod("first", claims={"nic": "nic"}))
+    await harness.running("first")
+    harness.apply(objects.pod("second", claims={"nic": "nic"}))
+    await harness.until(lambda: harness.events("second", "DeviceNotAttached"), "the second pod waits")
+
+    closed = objects.device_class("own", objects.manager_is("dummy"), {"namespaces": [SECRET]})
+    harness.api.update(harness.api.get("deviceclasses", "own") | {"spec": closed["spec"]})
+    harness.delete_pod("first")
+    await harness.until(lambda: "may not use own" in str(harness.events("second")), "the second pod is refused")
+    assert (harness.phase("second"), harness.pod_links("second")) == ("Pending", {})
+
+    harness.api.delete("deviceclasses", "own")
+    await harness.running("second")

@@ -10,6 +10,7 @@ from dragoman.model.claims.forwarding import MayRoute
 from dragoman.model.claims.sandboxes import PodRef
 from dragoman.model.claims.status import ClaimStatus, Event, WrittenClaim
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Unavailable
+from dragoman_hookspecs import JsonObject
 
 
 class MemoryClaims:
@@ -30,6 +31,10 @@ class MemoryClaims:
         self.unreadable: set[str] = set()
         self.drivers: set[str] = set()
         self.labels: dict[str, str] = {}
+        self.classes: dict[str, list[JsonObject]] = {}
+        """The parameters of each DeviceClass's entries."""
+        self.class_reads = 0
+        self.classes_away = False
         self.tagging: dict[str, MayTag] = {}
 
     def put(self, claim: Claim) -> None:
@@ -61,6 +66,13 @@ class MemoryClaims:
         if self.away:
             raise Unavailable(f"namespace {name} cannot be read: the API server does not answer")
         return self.labels
+
+    async def class_parameters(self, name: str, driver: str) -> list[JsonObject]:
+        """Return the class's item of ``classes``, for any driver."""
+        self.class_reads += 1
+        if self.away or self.classes_away:
+            raise Unavailable(f"class {name} cannot be read: the API server does not answer")
+        return self.classes.get(name, [])
 
     async def of_node(self) -> NodeClaimsRead:
         """Read all claims: all of them are of pods of this node."""

@@ -21,6 +21,10 @@ rules:
   - apiGroups: [""]
     resources: [namespaces]
     verbs: [get]
+  # Keep a named claim from further pods once its class no longer admits their namespace.
+  - apiGroups: [resource.k8s.io]
+    resources: [deviceclasses]
+    verbs: [get]
   # Write device status: patch, or update before Kubernetes 1.34.
   - apiGroups: [resource.k8s.io]
     resources: [resourceclaims/status]
@@ -90,7 +94,7 @@ rules:
     verbs: [get]
   - apiGroups: [resource.k8s.io]
     resources: [deviceclasses]
-    verbs: [get, list]
+    verbs: [list]
   {{- end }}
   {{- if dig "addresses" "enabled" true .Values.plugins }}
   # Take and return blocks of address pools.

@@ -169,3 +169,14 @@ async def test_one_read_is_one_request(server: ApiServer, client: KubeClient, re
     before = client.requests
     await reader.read(ref)
     assert client.requests == before + 1
+
+
+async def test_a_missing_or_forbidden_class_has_no_parameters(server: ApiServer, reader: ClaimReader) -> None:
+    entries = [{"opaque": {"driver": driver, "parameters": {"namespaces": [driver]}}} for driver in ("ours", "other")]
+    head = {"apiVersion": "resource.k8s.io/v1", "kind": "DeviceClass", "metadata": {"name": "lan"}}
+    server.create(head | {"spec": {"config": entries}})
+    assert await reader.class_parameters("lan", "ours") == [{"namespaces": ["ours"]}]
+    assert await reader.class_parameters("gone", "ours") == []
+
+    server.faults.forbid("deviceclasses")
+    assert await reader.class_parameters("lan", "ours") == []

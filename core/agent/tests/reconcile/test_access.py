@@ -1,4 +1,4 @@
-"""A named claim of a Network passes only to the pods of a namespace that the Network still admits."""
+"""A named claim passes only to the pods of a namespace that its Network or its class still admits."""
 
 from dataclasses import replace
 
@@ -22,18 +22,26 @@ TARGET = GUEST | {"kubevirt.io/migrationJobUID": "migration-1"}
 
 
 class Lan:
-    """A node with the named claim ``a`` of the Network ``lan``. The tests call its pods ``first`` and ``next``."""
+    """A node with the named claim ``a`` of the Network or class ``lan``. Its pods are ``first`` and ``next``."""
 
-    def __init__(self, node):
-        self.node = node
+    def __init__(self, node, *, is_network):
+        self.node, self.is_network = node, is_network
         node.source.pods = {"a-first": {"a"}, "a-next": {"a"}}
         claim = node.claim("a", "link", pod_claim_name=None)
-        result = replace(claim.results[0], device_class="lan", network_record=AllocatedNetwork(name="lan"))
+        record = AllocatedNetwork(name="lan") if is_network else None
+        result = replace(claim.results[0], device_class="lan", network_record=record)
         self.claim = replace(claim, results=(result,))
         node.source.put(self.claim)
 
     def close(self, access=OTHERS):
-        self.node.agent.closed_networks["lan"] = access
+        if self.is_network:
+            self.node.agent.closed_networks["lan"] = access
+        else:
+            self.node.source.classes["lan"] = [{"mtu": 1400}, access.written_into({})]
+
+    def forget_admitted_pods(self):
+        """Make the ledger that of an earlier release."""
+        self.node.ledger.put_allocations([replace(row, admitted_pods=None) for row in self.node.ledger.allocations()])
 
     async def prepare(self, *pods):
         """Write the pending status, reserve the claim for these pods, and return the error of its prepare."""
@@ -70,14 +78,20 @@ class Lan:
         return [each.pod_name.removeprefix("a-") for each in self.node.ledger.attachments()]
 
 
-def manager(**answers):
-    device = Device(name="link", identity="tag:link", attributes={"entry": "network-lan-0123456789"})
-    return FakeManager(inventory=Inventory(devices=(device,)), answers=answers)
+@pytest.fixture(params=["network", "class"])
+def lan_of(request, node_of):
+    def create(**answers):
+        is_network = request.param == "network"
+        entry = "network-lan-0123456789" if is_network else "lan"
+        device = Device(name="link", identity="tag:link", attributes={"entry": entry})
+        return Lan(node_of(FakeManager(inventory=Inventory(devices=(device,)), answers=answers)), is_network=is_network)
+
+    return create
 
 
 @pytest.fixture
-async def lan(node_of):
-    lan = Lan(node_of(manager()))
+async def lan(lan_of):
+    lan = lan_of()
     assert await lan.prepare("first") == ""
     return lan
 
@@ -102,8 +116,8 @@ async def test_the_next_pod_waits_until_its_namespace_is_admitted_again(lan, acc
     assert (lan.holders, await gate(lan.node, waiting)) == (["next"], None)
 
 
-async def test_a_pod_that_the_claim_was_prepared_for_is_checked_once_another_has_had_the_link(node_of):
-    lan = Lan(node_of(manager()))
+async def test_a_pod_that_the_claim_was_prepared_for_is_checked_once_another_has_had_the_link(lan_of):
+    lan = lan_of()
     await lan.prepare("first", "next")
     lan.close()
     first = await lan.start("first")
@@ -113,8 +127,8 @@ async def test_a_pod_that_the_claim_was_prepared_for_is_checked_once_another_has
     assert lan.holders == []
 
 
-async def test_a_claim_of_a_pod_group_passes_to_no_further_member(node_of):
-    lan = Lan(node_of(manager()))
+async def test_a_claim_of_a_pod_group_passes_to_no_further_member(lan_of):
+    lan = lan_of()
     group = replace(pod_consumer("team"), resource="podgroups")
     lan.node.source.put(replace(lan.claim, reserved_for=(group,)))
     assert (await lan.node.prepare(lan.claim)).error == ""
@@ -137,12 +151,12 @@ async def test_a_new_sandbox_of_the_same_pod_gets_the_link_although_a_refused_po
     assert lan.holders == ["first"]
 
 
-@pytest.mark.parametrize("is_of_0_1_9", [False, True])
-async def test_a_pod_that_the_link_has_passed_to_keeps_it_after_a_reboot(lan, is_of_0_1_9):
+@pytest.mark.parametrize("is_of_earlier_release", [False, True])
+async def test_a_pod_that_the_link_has_passed_to_keeps_it_after_a_reboot(lan, is_of_earlier_release):
     await lan.stop(await lan.start("first"))
     await lan.start("next")
-    if is_of_0_1_9:
-        lan.node.ledger.put_allocations([replace(row, admitted_pods=None) for row in lan.node.ledger.allocations()])
+    if is_of_earlier_release:
+        lan.forget_admitted_pods()
         await lan.restart()
     lan.close()
 
@@ -162,7 +176,7 @@ async def test_a_claim_that_is_prepared_anew_is_checked_then_and_at_the_attach(l
     lan.close()
     assert REFUSAL in await lan.prepare("next")
 
-    lan.node.agent.closed_networks.clear()
+    lan.close(NamespaceAccess(("default",)))
     assert await lan.prepare("next") == ""
     lan.close()
     await lan.restart()
@@ -170,10 +184,11 @@ async def test_a_claim_that_is_prepared_anew_is_checked_then_and_at_the_attach(l
     assert lan.holders == []
 
 
-async def test_the_next_pod_starts_after_a_second_without_the_record(lan):
+async def test_the_next_pod_starts_after_a_second_without_the_record_or_the_class(lan):
     await lan.stop(await lan.start("first"))
     lan.close()
     lan.node.agent.has_records.clear()
+    lan.node.source.classes_away = True
     await lan.start("next")
     assert lan.holders == ["next"]
 
@@ -208,8 +223,8 @@ async def test_only_the_guest_that_has_the_link_may_migrate(lan, first, target, 
     assert lan.holders == holders
 
 
-async def test_a_device_without_a_link_is_refused_to_the_containers_of_a_further_pod(node_of):
-    lan = Lan(node_of(manager(setup_device=lambda *_: Prepared())))
+async def test_a_device_without_a_link_is_refused_to_the_containers_of_a_further_pod(lan_of):
+    lan = lan_of(setup_device=lambda *_: Prepared())
     await lan.prepare("first")
     first, admitted = await lan.start("first"), await lan.start("next")
     assert await gate(lan.node, admitted) is None
@@ -221,3 +236,34 @@ async def test_a_device_without_a_link_is_refused_to_the_containers_of_a_further
     assert REFUSAL in await gate(lan.node, late)
     (row,) = lan.node.ledger.allocations()
     assert row.admitted == AdmittedPods(uids=("a-first-uid", "a-next-uid"))
+
+
+@pytest.mark.parametrize("lan_of", ["class"], indirect=True)
+@pytest.mark.parametrize("answers", [{}, {"setup_device": lambda *_: Prepared()}], ids=["link", "no link"])
+async def test_a_pod_that_ran_under_0_1_10_starts_after_a_reboot_into_this_release(lan_of, answers):
+    lan = lan_of(**answers)
+    await lan.prepare("first")
+    await lan.stop(await lan.start("first"))
+    await lan.stop(await lan.start("next"))  # The node shuts down in order, so no attachment names the pod.
+    lan.forget_admitted_pods()
+    lan.close()
+
+    await lan.restart("b2")
+    assert await lan.prepare("next") == ""
+    assert await gate(lan.node, await lan.start("next", 2)) is None
+
+
+@pytest.mark.parametrize("lan_of", ["class"], indirect=True)
+async def test_only_a_further_pod_costs_a_request_even_if_the_claim_poses_as_a_templates(lan_of):
+    lan = lan_of()
+    lan.claim = replace(lan.claim, pod_claim_name="nic")
+    lan.node.source.put(lan.claim)
+    await lan.prepare("first")
+    lan.close()
+    first = await lan.start("first")
+    assert (lan.holders, lan.node.source.class_reads) == (["first"], 0)
+
+    await lan.stop(first)
+    await lan.prepare("first", "next")
+    await lan.start("next")
+    assert lan.holders == []

@@ -38,6 +38,9 @@ class ClaimSource(Protocol):
     async def namespace_labels(self, name: str) -> Mapping[str, str]:
         """Read the labels of a claim's namespace. Raises ``Unavailable``."""
 
+    async def class_parameters(self, name: str, driver: str) -> Sequence[JsonObject]:
+        """Read a DeviceClass's entries for a driver; none if it is missing or forbidden. Raises ``Unavailable``."""
+
 
 class NodeClaims(Protocol):
     """Reads which claims the pods of this node name. Raises ``Unavailable`` or ``Refused``."""

@@ -176,7 +176,7 @@ class SandboxService:
                 self._context.agent.runtime.resync()
 
     async def _refused_device_nodes(self, running: RunningSandbox, deadline: float) -> str:
-        """Return why a Network refuses the pod a device that has no attach, as under vfio, or ""."""
+        """Return why a Network or class refuses the pod a device that has no attach, as under vfio, or ""."""
         sandbox = running.sandbox
         rows = [row for row in self.rows(sandbox) if row.device_nodes_only]
         try:

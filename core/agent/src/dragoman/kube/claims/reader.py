@@ -2,6 +2,8 @@
 
 from collections.abc import Mapping
 
+from loguru import logger
+
 from dragoman.aio.clock import Clock
 from dragoman.kube.claims.decoding import ClaimObject, to_model
 from dragoman.kube.client.errors import ApiError, ServerUnavailable
@@ -11,8 +13,8 @@ from dragoman.kube.client.versions import DRA_ROOT
 from dragoman.kube.conditions import TransitionTimes
 from dragoman.model.claims.claim import Claim, ClaimRef
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Unavailable
-from dragoman_hookspecs import api_path, field_selector
-from dragoman_kit.json_access import list_at, object_at
+from dragoman_hookspecs import JsonObject, api_path, field_selector
+from dragoman_kit.json_access import list_at, object_at, objects_at
 
 
 class ClaimReader:
@@ -72,6 +74,22 @@ class ClaimReader:
             message = f"namespace {name} cannot be read to check a namespaceSelector: {error}{need}"
             raise ServerUnavailable(message, status=error.status) from error
         return object_at(decode(path, body, dict), "metadata", "labels")
+
+    async def class_parameters(self, name: str, driver: str) -> list[JsonObject]:
+        """Read a DeviceClass's entries for a driver; none if it is missing or forbidden. Raises ``Unavailable``."""
+        path = api_path(DRA_ROOT, "deviceclasses", name)
+        try:
+            body = await with_retries(self._clock, lambda: self._client.get(path))
+        except ApiError as error:
+            if error.status == 403:
+                logger.warning(
+                    "the namespaces of class {} are not checked; allow get on deviceclasses to the agent's account", name
+                )
+            elif error.status != 404:
+                raise ServerUnavailable(f"class {name} cannot be read: {error}", status=error.status) from error
+            return []
+        entries = (object_at(entry, "opaque") for entry in objects_at(decode(path, body, dict), "spec", "config"))
+        return [object_at(entry, "parameters") for entry in entries if entry.get("driver") == driver]
 
 
 async def get_claim(client: KubeClient, ref: ClaimRef) -> ClaimObject:

@@ -7,6 +7,7 @@ import itertools
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
+from dragoman.model.allocations.admitted_pods import AccessCache
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.claims.sandboxes import Sandbox
 
@@ -29,8 +30,7 @@ class RunningSandbox:
     """The ``Sandbox.guard_mounts`` of all the runtime's lists."""
     has_unknown_claims: bool = False
     """Its pod has yet to be looked up, or the API server has not shown it."""
-    last_namespace_labels: dict[str, Mapping[str, str]] = field(default_factory=dict)
-    """The labels of its namespace, by that name, if a check of its access to a Network has read them."""
+    access_cache: AccessCache = field(default_factory=AccessCache)
 
 
 class SandboxTable:
@@ -83,7 +83,7 @@ class Candidate:
     has_devices: bool = False
     """Devices of the claim are attached to it."""
     is_admitted: bool = False
-    """Its pod keeps the claim's Networks, which may refuse the other pods."""
+    """Its pod keeps the claim's devices, which may be refused to the other pods."""
     chosen: bool = False
     """It was the previous choice."""
     leaving: bool = False

@@ -117,9 +117,16 @@ class PlannedDevice:
 
     def _admitted_pods(self, claim: Claim) -> AdmittedPods | None:
         # A claim that is prepared once more skips the checks of a new one, so that admits no further pod.
-        if self.allocation.network and claim.was_prepared(self.key.driver):
+        if claim.was_prepared(self.key.driver) and (self.allocation.network or self._is_of_class):
             return admitted_pods.reported(claim, self.key.driver) or AdmittedPods()
-        return None
+        # See ``AllocationRow.has_unrecorded_pods``.
+        is_named = claim.pod_claim_name is None or any(consumer.resource != "pods" for consumer in claim.reserved_for)
+        return AdmittedPods.of(claim.reserved_for) if is_named and self._is_of_class else None
+
+    @property
+    def _is_of_class(self) -> bool:
+        allocation = self.allocation
+        return bool(allocation.device_class) and not (allocation.network or allocation.admin_access)
 
     @property
     def title(self) -> str:

@@ -119,12 +119,22 @@ class AllocationRow:
     joined_requests: tuple[str, ...] = ()
     """The claim's other requests that get this link, and have no row. See the kit's ``shared_links``."""
     admitted_pods: AdmittedPods | None = None
-    """Set for a Network's device once these differ from the pods in ``reserved_for``. Read ``admitted``."""
+    """Set once these differ from ``reserved_for``, and at prepare for a class's named claim. Read ``admitted``."""
 
     @property
     def admitted(self) -> AdmittedPods:
-        """The pods that keep the device when their namespace loses its access to the Network."""
-        return self.admitted_pods or AdmittedPods(uids=tuple(consumer.uid for consumer in self.reserved_for))
+        """The pods that keep the device when their namespace loses its access to the Network or class."""
+        return self.admitted_pods or AdmittedPods.of(self.reserved_for)
+
+    @property
+    def has_access_rules(self) -> bool:
+        """Whether a Network or a class may refuse the device to a further pod."""
+        return bool(self.network or (self.device_class and not self.admin_access))
+
+    @property
+    def has_unrecorded_pods(self) -> bool:
+        """Whether any pod of the claim may have had the device: up to 0.1.10, only a Network's pods were recorded."""
+        return self.admitted_pods is None and self.expects_more_pods and not self.network
 
     @property
     def network(self) -> AllocatedNetwork | None:
