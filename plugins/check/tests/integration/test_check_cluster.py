@@ -172,3 +172,12 @@ async def test_a_kind_that_is_only_compared_with_need_not_be_listed(tmp_path, pl
         result = await check_cluster(api, tmp_path)
 
     assert (result.exit_code, "you may not list servicecidrs" in result.output) == (0, plural == "servicecidrs")
+
+
+async def test_a_note_on_a_changed_default_does_not_fail_the_strict_check(tmp_path):
+    async with ApiServer() as api:
+        store(api, [address_pool("own", "192.0.2.0/24")])
+        result = await check_cluster(api, tmp_path)
+
+    assert result.exit_code == 0
+    assert re.search(r"Note: cluster: AddressPool own: from \S+ on, new pods probe", result.output)

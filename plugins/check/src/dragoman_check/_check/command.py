@@ -10,7 +10,7 @@ import click
 from dragoman.cli import command_plugins, descriptors
 from dragoman.cli.formats import dump, output_option
 from dragoman.cli.scope import Scope, access_options
-from dragoman_check._check import cluster, findings
+from dragoman_check._check import cluster, findings, upgrade_notes
 from dragoman_check._check.files import check_paths
 from dragoman_check._check.results import Results
 from dragoman_hookspecs import ObjectKind
@@ -45,7 +45,8 @@ def check(
     Settings files are merged in order, with their conf.d and the environment, and each NodeConfig or ClusterConfig is
     checked on top. Plugins' sections, parameters and kinds, such as Network, are checked if the plugins are
     installed here. Only --cluster reads the API server: the same kinds, the workloads that ask for devices, the
-    problems that the nodes report, and why they do not offer a network.
+    problems that the nodes report, and why they do not offer a network. It also notes the objects whose pods get
+    another default in this release.
     Exit code 1 if there is an error, or with --strict a warning.
     """
     if not (files or more or in_cluster):
@@ -64,6 +65,7 @@ def check(
 
     results = check_paths([*files, *more], installed, access["driver"], checks, stored)
     cluster.report_denied(results, denied)
+    upgrade_notes.add(results, stored or ())
 
     results.warnings = list(dict.fromkeys([*problems, *results.warnings]))
     if output == "table":

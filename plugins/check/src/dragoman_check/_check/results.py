@@ -18,6 +18,8 @@ class Results:
 
     checked: int = 0
     """The number of documents that were checked."""
+    drivers: list[str] = field(default_factory=list)
+    """The drivers whose parameters were checked."""
     faults: list[LayeredFault] = field(default_factory=list)
     """The errors."""
     notes: list[str] = field(default_factory=list)
