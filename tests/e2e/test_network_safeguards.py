@@ -329,6 +329,19 @@ async def test_a_hand_written_class_probes_for_its_pools_address_and_for_others_
 
 
 @pytest.mark.variation
+async def test_a_hand_written_class_does_not_probe_for_its_gateway_address(make_harness, machine):
+    lan = await start_lan(make_harness, machine)
+    take(lan, 1)
+    ip("link add br0 up type bridge", "link set data0 master br0")
+    lan.harness.reload(deviceManagerConfigs={"bridge": {"bridges": [{"name": "br0"}]}})
+    parameters = {"addressFrom": {"pool": "own"}, "gatewayAddresses": ["192.0.2.1/24"]}
+    own_class = objects.device_class("own", objects.manager_is("bridge"), parameters)
+    lan.harness.apply(own_class, address_pool("own", {"cidr": "192.0.2.0/24", "start": "192.0.2.10"}))
+    await lan.running("app", "own")
+    assert "192.0.2.1/24" in ip("address show dev br0")
+
+
+@pytest.mark.variation
 async def test_behind_proxy_arp_the_node_leaves_off_only_what_may_be_the_routers(make_harness, machine):
     lan = await start_lan(make_harness, machine)
     lan.on_machine("route add local 10.0.0.0/8 dev lo")

@@ -23,7 +23,9 @@ def pool(annotations=None, cidr="192.0.2.0/24", **spec):
 
 
 def device_class(parameters, annotations=None, driver=DRIVER):
-    return body("DeviceClass", "fast", {"config": [{"opaque": {"driver": driver, "parameters": parameters}}]}, annotations)
+    return body(
+        "DeviceClass", "fast", {"config": [{"opaque": {"driver": driver, "parameters": parameters}}]}, annotations
+    )
 
 
 QUIET = {"detectConflicts": False, "routes": [{"destination": "default"}]}

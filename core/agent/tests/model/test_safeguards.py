@@ -1,4 +1,4 @@
-"""Only the links of Networks get safeguards."""
+"""A link without a pool gets safeguards only through a Network."""
 
 import pytest
 

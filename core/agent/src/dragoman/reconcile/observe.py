@@ -254,7 +254,9 @@ class Observer:
             visible=namespace is Presence.PRESENT,
             started=running.started if running else 0,
             has_devices=AttachmentState.ATTACHED in states,
-            is_admitted=any(row.has_access_rules and row.admitted.include(sandbox.pod_uid, sandbox.labels) for row in rows),
+            is_admitted=any(
+                row.has_access_rules and row.admitted.include(sandbox.pod_uid, sandbox.labels) for row in rows
+            ),
             chosen=self._sandbox is not None and self._sandbox.id == sandbox.id,
             leaving=AttachmentState.DETACHING in states,
         )

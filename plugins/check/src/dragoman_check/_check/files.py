@@ -112,7 +112,9 @@ def check_files(
         checker.results.notes.append(f"the plugin {name} is not installed here, so its parameters are not checked")
 
     # The drivers are the given one, else those that the settings name, else the default.
-    drivers = checker.results.drivers = sorted({driver} if driver else valid_settings.drivers or {Settings().driver_name})
+    drivers = checker.results.drivers = sorted(
+        {driver} if driver else valid_settings.drivers or {Settings().driver_name}
+    )
     checker.generated.add_others(drivers[0], installed)
     checker.objects.check_parameters(drivers, replace(Plugins.of(installed, valid_settings.pools), elsewhere=elsewhere))
 

@@ -34,7 +34,7 @@ class _Class(NamedTuple):
 
     @property
     def is_definition(self) -> bool:
-        return self.source.body["kind"] == kinds.NETWORK_DEFINITIONS.kind
+        return text_at(self.source.body, "kind") == kinds.NETWORK_DEFINITIONS.kind
 
     @property
     def pool(self) -> str:
@@ -146,9 +146,12 @@ def _closed_vlans(stored: _Stored) -> _Notes:
         spec = _spec(network)
         has_vlan = spec.get("vlan") or "." in text_at(spec, "parent")
         if has_vlan and any(key in spec for key in namespace_access.KEYS):
-            yield network, (
-                "untagged links of definitions and hand-written classes on its parent cannot send its VLAN tag either, "
-                "even in running pods; let a pod that needs the tag join the Network, or give it NET_ADMIN"
+            yield (
+                network,
+                (
+                    "untagged links of definitions and hand-written classes on its parent cannot send its VLAN tag either, "
+                    "even in running pods; let a pod that needs the tag join the Network, or give it NET_ADMIN"
+                ),
             )
 
 

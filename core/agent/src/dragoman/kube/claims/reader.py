@@ -83,7 +83,8 @@ class ClaimReader:
         except ApiError as error:
             if error.status == 403:
                 logger.warning(
-                    "the namespaces of class {} are not checked; allow get on deviceclasses to the agent's account", name
+                    "the namespaces of class {} are not checked; allow get on deviceclasses to the agent's account",
+                    name,
                 )
             elif error.status != 404:
                 raise ServerUnavailable(f"class {name} cannot be read: {error}", status=error.status) from error

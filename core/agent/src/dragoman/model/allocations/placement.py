@@ -4,7 +4,7 @@ A link can be in only one sandbox, but several pods may share a claim, and a pod
 """
 
 import itertools
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from dragoman.model.allocations.admitted_pods import AccessCache
