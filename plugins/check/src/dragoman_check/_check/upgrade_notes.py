@@ -142,17 +142,15 @@ def _named_claims(stored: _Stored) -> _Notes:
 
 
 def _closed_vlans(stored: _Stored) -> _Notes:
+    change = (
+        "untagged links of definitions and hand-written classes on its parent cannot send its VLAN tag either, "
+        "even in running pods; let a pod that needs the tag join the Network, or give it NET_ADMIN"
+    )
     for network in stored.of_kind("Network") if stored.classes else ():
         spec = _spec(network)
         has_vlan = spec.get("vlan") or "." in text_at(spec, "parent")
         if has_vlan and any(key in spec for key in namespace_access.KEYS):
-            yield (
-                network,
-                (
-                    "untagged links of definitions and hand-written classes on its parent cannot send its VLAN tag either, "
-                    "even in running pods; let a pod that needs the tag join the Network, or give it NET_ADMIN"
-                ),
-            )
+            yield network, change
 
 
 _CHANGES: Final[Sequence[Callable[[_Stored], _Notes]]] = (
