@@ -21,6 +21,8 @@ from dragoman_hookspecs import (
     ProbeAttempt,
     Record,
 )
+from dragoman_kit.pod._asking import Announcement, AttachedLink, Exchange
+from dragoman_kit.pod._neighbours import Answer
 
 
 class _HeldNamespaces:
@@ -37,6 +39,47 @@ class _HeldNamespaces:
 
     def release_all(self) -> None:
         pass
+
+
+class MemoryAsker:
+    """Implements the engine's ``Asker``. The ``machines`` answer, and those in ``own_macs`` are on this node."""
+
+    def __init__(self) -> None:
+        self.machines: set[Answer] = set()
+        self.own_macs: set[str] = set()
+        self.asked: list[tuple[str, str | None]] = []
+        self.announced: list[Announcement] = []
+        self.has_sockets = False
+
+    def room(self, parent: str) -> int:
+        """Return that there is room."""
+        return 14
+
+    async def parent_of(self, link: AttachedLink) -> str:
+        """Return the only parent."""
+        return "parent"
+
+    async def ask(self, questions: Mapping[AttachedLink, tuple[str, str | None]], seconds: float) -> Exchange:
+        """Answer at once."""
+        self.asked += questions.values()
+        self.has_sockets |= bool(questions)
+        answers = {
+            link: {each for each in self.machines if each.address == address and mac in (None, each.mac)}
+            for link, (address, mac) in questions.items()
+        }
+        return Exchange(set(questions), set(), answers)
+
+    async def announce(self, announcements: Mapping[AttachedLink, Announcement]) -> None:
+        """Record the announcements."""
+        self.announced += announcements.values()
+
+    async def on_this_node(self, macs: Collection[str]) -> set[str]:
+        """Return those in ``own_macs``."""
+        return self.own_macs.intersection(macs)
+
+    async def close_sockets(self) -> None:
+        """Record that."""
+        self.has_sockets = False
 
 
 class MemoryLinks:
@@ -56,6 +99,7 @@ class MemoryLinks:
         self.cookies: dict[str, str] = {}
         self.uplinks: frozenset[str] = frozenset()
         self.restored: list[JsonObject] = []
+        self.asker = MemoryAsker()
         self.held_namespaces = _HeldNamespaces()
         self.host_paths: set[str] = set()
         """The paths of ``namespaces`` that lead to the host's."""

@@ -7,10 +7,14 @@ from dragoman_testkit import netns
 from tests.lab.features import EGRESS_HOOK, needs
 from tests.lab.hardware import sh
 from tests.lab.sriov import vfs
-from tests.support.standby_links import Lan, check_probe, check_silence_and_takeover
+from tests.support.standby_links import Lan, check_probe, check_questions, check_silence_and_takeover
 
 CHECKS = pytest.mark.parametrize(
-    "check", [check_silence_and_takeover, pytest.param(check_probe, marks=pytest.mark.extended)]
+    "check",
+    [
+        check_silence_and_takeover,
+        *(pytest.param(each, marks=pytest.mark.extended) for each in (check_probe, check_questions)),
+    ],
 )
 
 

@@ -2,6 +2,7 @@
 
 import contextlib
 import itertools
+import json
 import socket
 import time
 from ipaddress import ip_address
@@ -10,6 +11,8 @@ from pathlib import Path
 from dragoman_hookspecs import Link, Parameters, RateLimit, Safeguards
 from dragoman_kit import pod as kit
 from dragoman_kit.host import created_links, identity
+from dragoman_kit.pod._asking import Announcement, Asker, AttachedLink, repeat_announcements
+from dragoman_kit.pod._own_macs import on_this_node
 from dragoman_testkit import netns as namespaces
 from tests.policy import frames
 from tests.support.iproute import ip, wait_until_local
@@ -153,13 +156,47 @@ def check_silence_and_takeover(lan):
         assert {frame[12:14] for frame in probes} == {frames.word(ARP), frames.word(IPV6)}
 
         lan.take_over()
-        lan.wait_for(
-            capture,
-            arp=lambda frame: frame[28:32] == frame[38:42] == ip_address(V4).packed,
-            advertisement=lambda frame: is_icmpv6(frame, 136) and frame[62:78] == ip_address(V6).packed,
-        )
+        wait_for_announcements(lan, capture)
     assert lan.reaches(V4)
     assert lan.reaches(V6)
+
+
+def check_questions(lan):
+    """Check that a muted link hears a holder by unicast, and only while that has the address at that MAC."""
+    lan.give_client(*ADDRESSES)
+    lan.attach()
+    link, asker = AttachedLink(lan.pod.netns, "net1", lan.identity), Asker()
+    with lan.client.entered():
+        mac = json.loads(ip("link show switch", options=["-json"]))[0]["address"]
+
+    def ask(address, to, seconds):
+        time.sleep(0.1)  # for the limit on ARP
+        sent, _, answers = asker.ask({link: (address, to)}, seconds)
+        assert sent == {link}
+        return answers[link]
+
+    with contextlib.closing(asker):
+        for address in (V4, V6):
+            assert ask(address, None, 30) == ask(address, mac, 30) == {(address, mac)}
+            assert ask(address, "02:00:00:00:00:99", 0.05) == set()
+        assert on_this_node([mac]) == set()
+
+        with lan.client.entered():
+            ip(*(f"address delete {address} dev switch" for address in ADDRESSES))
+        assert ask(V4, mac, 0.05) == ask(V6, mac, 0.05) == set()
+
+    kit.unmute_link(lan.pod.netns, "net1")
+    with lan.capture() as capture:
+        repeat_announcements({link: Announcement((V4, V6), is_router=False)})
+        wait_for_announcements(lan, capture)
+
+
+def wait_for_announcements(lan, capture):
+    lan.wait_for(
+        capture,
+        arp=lambda frame: frame[28:32] == frame[38:42] == ip_address(V4).packed,
+        advertisement=lambda frame: is_icmpv6(frame, 136) and frame[62:78] == ip_address(V6).packed,
+    )
 
 
 def check_probe(lan):

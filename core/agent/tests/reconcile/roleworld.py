@@ -11,6 +11,7 @@ from tests.fakes.links import MemoryLinks
 from tests.fakes.node import FakeNode, devices, opaque
 
 PROBE_SECONDS = 0.15
+GATEWAY = "192.0.2.1"
 OTHER_MAC = "02:00:00:00:00:99"
 
 
@@ -34,7 +35,7 @@ class Provider(AddressHooks):
             self.roles_changed.set()
 
     async def assign(self, allocation, in_use=(), former=None, **more):
-        return former or AssignedAddresses(addresses=("192.0.2.50/24",), role=self.answer)
+        return former or AssignedAddresses(addresses=("192.0.2.50/24",), gateways=(GATEWAY,), role=self.answer)
 
     async def choose_role(self, record, pod_name, pod_uid, *, works):
         self.calls += 1
@@ -145,7 +146,8 @@ class World:
         node.ledger.put_or_keep = put_and_log
         await node.recover()
         await node.sandboxes.synchronize([sandbox for _, sandbox in self.pods])
-        self._tasks = [asyncio.create_task(work()) for work in (node.engine.roles.run, node.status_queue.run)]
+        works = node.engine.roles.run, node.engine.holders.run, node.status_queue.run
+        self._tasks = [asyncio.create_task(work()) for work in works]
 
     async def close(self):
         await cancel_and_wait(*self._tasks)

@@ -36,8 +36,8 @@ def test_only_an_asker_and_a_holder_that_took_over_get_a_record(watched, took_ov
 
 def test_the_addresses_that_are_asked_for_on_one_node_share_its_port():
     others = {
-        "same": ASKED,
+        "same": ASKED._replace(askers=("one", "two", "three")),
         "unasked": ASKED._replace(askers=()),
         "far": ASKED._replace(holder=replace(OTHER, node="c")),
     }
-    assert holders_on_wire([LEASE], {"r": ASKED} | others)["own"].share == 0.5
+    assert holders_on_wire([LEASE], {"r": ASKED} | others)["own"].share == 0.25

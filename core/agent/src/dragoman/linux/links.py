@@ -15,6 +15,7 @@ from pathlib import Path
 from dragoman.aio.shared_reader import SharedReader
 from dragoman.aio.threads import DaemonThreads
 from dragoman.linux import forwarding
+from dragoman.linux.asking import HostAsker
 from dragoman.linux.carriers import Carriers
 from dragoman.linux.held_namespaces import HeldNamespaces
 from dragoman.linux.link_events import Removed, watch_removed_links
@@ -67,6 +68,7 @@ class HostLinks:
         self._carriers = Carriers()
         self._muting_check = pod.MutingCheck()
         self._muting_obstacle: str | None = None
+        self.asker = HostAsker()
         self.held_namespaces = HeldNamespaces()
         # Callers that ask at the same time share one reading of the host's links. The pods of a job start together, and
         # that reading is the largest part of a claim's work with the kernel.
@@ -82,6 +84,7 @@ class HostLinks:
         self._takeovers.close()
         self._waiting_probes.close()
         self._probes.close()
+        self.asker.close()
         self._carriers.close()
         self._view.close()
         self.held_namespaces.release_all()

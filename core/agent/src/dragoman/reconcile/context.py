@@ -31,6 +31,7 @@ from dragoman.reconcile.runtime_calls import RuntimeCalls
 from dragoman.reconcile.status_queue import StatusQueue
 from dragoman_hookspecs import Device, DeviceError, Record
 from dragoman_kit import titles
+from dragoman_kit.claims import HolderReport
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -67,6 +68,8 @@ class EngineContext:
     """The rules of ``tag_filters``, for untagged links."""
     just_assigned: set[AllocationKey] = field(default_factory=set)
     """The active links that this run of the agent has had assigned, and has not attached yet. See ``role_steps``."""
+    holder_reports: dict[AllocationKey, HolderReport] = field(default_factory=dict)
+    """What the standbys know of their holders, for the claims' status. See ``holder_watcher``."""
     reallocated: ReallocatedClaims = field(init=False)
     address_log: AddressLog = field(init=False)
     early_probes: EarlyProbes = field(init=False)

@@ -9,7 +9,7 @@ bond, that works without it.
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from dragoman.model.allocations.descriptions import (
     Findings,
@@ -180,7 +180,8 @@ async def status(
             metadata = known.metadata
         else:
             metadata = await _metadata(context, row, context.record(row, attachment))
-        devices.append(device_status(row, attachment, metadata, boot_id, findings.get(row.key, Findings())))
+        found = replace(findings.get(row.key, Findings()), holder=context.holder_reports.get(row.key))
+        devices.append(device_status(row, attachment, metadata, boot_id, found))
     return ClaimStatus(claim=rows[0].claim, devices=tuple(devices))
 
 

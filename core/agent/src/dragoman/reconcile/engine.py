@@ -12,6 +12,7 @@ from dragoman.aio.tasks import Work
 from dragoman.model.allocations.descriptions import is_available
 from dragoman.model.allocations.records import AllocationKey
 from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.reconcile.addresses.holder_watcher import HolderWatcher
 from dragoman.reconcile.addresses.roles.service import AddressRoles
 from dragoman.reconcile.claims import ClaimService
 from dragoman.reconcile.context import EngineContext
@@ -34,6 +35,7 @@ class Engine:
         self.sandboxes = SandboxService(context, self.workers)
         self.verifier = Verifier(context, self.workers)
         self.roles = AddressRoles(context, self.workers)
+        self.holders = HolderWatcher(context, self._holder_report_changed)
         self.recovery = NodeRecovery(context, self.workers, self.verifier)
         self.rebuild = LedgerRebuild(context, self.sandboxes, self.recovery)
         self.claims = ClaimService(context, self.workers, self.rebuild)
@@ -43,7 +45,8 @@ class Engine:
     def background(self) -> Sequence[Work]:
         """Return the tasks to run while the agent is active."""
         periodic = self.verifier.run, self.roles.run, self.sweeper.run, self.recovery.run, self.sandboxes.resync_missed
-        return self.watch_links, self.sandboxes.lookup.run, self.rebuild.run, self.status_check.run, *periodic
+        watches = self.watch_links, self.holders.run
+        return *watches, self.sandboxes.lookup.run, self.rebuild.run, self.status_check.run, *periodic
 
     async def watch_links(self) -> None:
         """Reconcile the claims whose links the kernel removes from pods, until cancelled."""
@@ -57,6 +60,9 @@ class Engine:
                 worker = self.workers[row.claim.uid]
                 worker.observer.invalidate_links(row.key)
                 worker.request()
+
+    def _holder_report_changed(self, claim_uid: str, is_silent: bool) -> None:
+        self.workers[claim_uid].reporter.write_status(at_once=is_silent)
 
     def retry_now(self) -> None:
         """Verify the devices and skip the back-off of lost ones, because the inventory has changed."""

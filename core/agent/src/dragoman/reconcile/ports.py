@@ -24,6 +24,7 @@ from dragoman_hookspecs import (
     ProbeAttempt,
     Record,
 )
+from dragoman_kit.pod._asking import Announcement, AttachedLink, Exchange
 
 
 class ClaimSource(Protocol):
@@ -102,12 +103,38 @@ class Namespaces(Protocol):
         """Hold no namespace."""
 
 
+class Asker(Protocol):
+    """Sends the periodic packets of links with a role. Calls do not overlap."""
+
+    def room(self, parent: str, /) -> int:
+        """Return how many ARP packets a parent may send now. Never blocks."""
+
+    async def parent_of(self, link: AttachedLink, /) -> str:
+        """Return the key of a link's parent. Raises ``DeviceError``."""
+
+    async def ask(self, questions: Mapping[AttachedLink, tuple[str, str | None]], seconds: float, /) -> Exchange:
+        """Ask for an address on each link, at a MAC or by broadcast, and wait at most ``seconds`` for the answers."""
+
+    async def announce(self, announcements: Mapping[AttachedLink, Announcement], /) -> None:
+        """Announce each link's addresses once."""
+
+    async def on_this_node(self, macs: Collection[str], /) -> set[str]:
+        """Return those of the MACs that belong to the node, its pods or its guests. Raises ``DeviceError``."""
+
+    async def close_sockets(self) -> None:
+        """Close the sockets of ``ask``, which keep the pods' namespaces alive."""
+
+
 class Links(Protocol):
     """The kernel's links and network namespaces. Every method may raise ``DeviceError``."""
 
     @property
     def held_namespaces(self) -> Namespaces:
         """The namespaces that devices are in."""
+
+    @property
+    def asker(self) -> Asker:
+        """Sends the questions of standbys, and the repeated announcements of holders."""
 
     def is_host(self, namespace: Netns) -> bool:
         """Return whether it is the node's namespace. CRI-O reports a path to it for pods with ``hostNetwork``."""

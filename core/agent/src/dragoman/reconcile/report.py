@@ -115,7 +115,11 @@ class Reporter:
         self.warnings[row.key] = problems
         self._announce_warnings(row)
         if list(problems) != list(before):
-            self._context.status.report(self._uid, self._build_status, after=WRITE_DELAY)
+            self.write_status(at_once=False)
+
+    def write_status(self, *, at_once: bool) -> None:
+        """Queue a write of the claim's status, for a change that needs no pass."""
+        self._context.status.report(self._uid, self._build_status, after=0.0 if at_once else WRITE_DELAY)
 
     def report(
         self,

@@ -56,9 +56,10 @@ class Watched(NamedTuple):
 def holders_on_wire(leases: Iterable[Lease], of_pool: Mapping[str, Watched]) -> dict[str, AddressHolder]:
     """Return the holder for each lease that is to ask it, or that has taken over. ``of_pool`` is by name.
 
-    If node a holds four addresses whose standbys ask, each has a share of 0.25 in the questions to that node.
+    If node a holds four addresses for each of which two standbys ask, each standby has a share of 1/8
+    in the questions to that node.
     """
-    asked = Counter(each.holder.node for each in of_pool.values() if each.holder and each.askers)
+    asked = Counter(each.holder.node for each in of_pool.values() if each.holder for _ in each.askers)
     holders = {}
     for lease in leases:
         watched = of_pool.get(lease.reservation)

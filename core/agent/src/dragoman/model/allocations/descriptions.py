@@ -9,6 +9,8 @@ has no link and is never attached.
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
+import msgspec
+
 from dragoman.model.allocations import envelope
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.claims.claim import Condition
@@ -26,6 +28,7 @@ from dragoman_hookspecs import (
     NetworkData,
     Problem,
 )
+from dragoman_kit.claims import HolderReport
 from dragoman_kit.json_access import text_at
 
 _MAX_WARNINGS, _MAX_TEXT = 4, 400
@@ -34,7 +37,7 @@ _MAX_WARNINGS, _MAX_TEXT = 4, 400
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Findings:
-    """What is wrong with a device, for its entry in the claim's status."""
+    """What the agent has found out about a device, for its entry in the claim's status."""
 
     problem: str = ""
     """Why the device is not where it should be."""
@@ -46,6 +49,8 @@ class Findings:
     """The link plugins whose work is not in force on its link."""
     warnings: Sequence[Problem] = ()
     """What its manager finds wrong although it works."""
+    holder: HolderReport | None = None
+    """What a standby has learnt on the wire about the holder of its addresses."""
 
 
 def metadata_claim(row: AllocationRow) -> MetadataClaim:
@@ -116,13 +121,16 @@ def device_status(
         conditions.append(_network_ready(row, attachment, findings))
     is_unrepaired = findings.drifted and findings.link_plugins
     unrepaired = {"unrepairedLinkPlugins": list(findings.link_plugins)} if is_unrepaired else {}
+    data: JsonObject = envelope.encode(row, attachment, boot_id) | unrepaired | _warnings(findings)
+    if attachment and findings.holder:
+        data["attachment"]["holder"] = msgspec.to_builtins(findings.holder)
     return DeviceStatus(
         driver=row.key.driver,
         pool=row.key.pool,
         device=row.key.device,
         share_id=row.share_id or None,
         conditions=tuple(conditions),
-        data=envelope.encode(row, attachment, boot_id) | unrepaired | _warnings(findings),
+        data=data,
         network_data=_network_data(row, attachment, metadata) if is_available(row, attachment) else None,
     )
 

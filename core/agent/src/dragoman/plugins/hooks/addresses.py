@@ -20,6 +20,7 @@ from dragoman.aio.wakeup import Wakeup
 from dragoman.model.packages import package_note
 from dragoman.plugins.hooks.calls import PluginCalls, PluginError, PluginMissing, PluginTimeout, about
 from dragoman_hookspecs import (
+    AddressHolder,
     AddressLease,
     AddressProvider,
     AddressRole,
@@ -69,6 +70,9 @@ class AddressHooks:
         self.roles_changed = Wakeup()
         """Set when the role of a link may have to change."""
         self._changed_roles: set[str] = set()
+        self.holders: dict[str, AddressHolder] = {}
+        """What the providers have passed to ``holder_changed``, by the ID of the lease."""
+        self.holders_changed = Wakeup()
 
     async def recover(self, records: Sequence[Record], *, complete: bool) -> None:
         """Show every provider its leases. ``complete`` is false while a lost ledger is being rebuilt. Never raises."""
@@ -163,6 +167,7 @@ class AddressHooks:
         # Forget the lease before the call. Otherwise a recovery that starts meanwhile would give it back to the
         # provider.
         self._leases.pop(lease.id, None)
+        self.holders.pop(lease.id, None)
         if not self.complete:
             self._released.add(lease.id)
 
@@ -247,6 +252,18 @@ class AddressHooks:
 
         call_on_loop(loop, note)
 
+    def _holder_changed(self, loop: asyncio.AbstractEventLoop, lease_id: str, holder: AddressHolder | None) -> None:
+        """Note a provider's call, from any thread."""
+
+        def note() -> None:
+            if holder and lease_id in self._leases:
+                self.holders[lease_id] = holder
+            else:
+                self.holders.pop(lease_id, None)
+            self.holders_changed.set()
+
+        call_on_loop(loop, note)
+
     async def _recover(self, type_: str, calls: PluginCalls) -> None:
         """Show a provider its leases, unless this plugin object has seen them already."""
         async with self._recovering[type_]:
@@ -258,6 +275,7 @@ class AddressHooks:
                     cluster=self._cluster,
                     unrecorded=self.unrecorded or tuple,
                     role_changed=partial(self._role_changed, asyncio.get_running_loop()),
+                    holder_changed=partial(self._holder_changed, asyncio.get_running_loop()),
                 )
                 await calls.call("recover_addresses", request)
                 self._recovered[type_] = instance

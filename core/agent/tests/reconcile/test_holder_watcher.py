@@ -1,0 +1,92 @@
+"""Which links of the agent ask and announce, and what reaches their claim's status."""
+
+from dataclasses import replace
+
+import pytest
+
+from dragoman_hookspecs import AddressHolder, AddressLease, AddressRole
+from dragoman_kit.claims import HolderReport, StatusData
+from dragoman_kit.pod._neighbours import Answer
+
+from .roleworld import GATEWAY, OTHER_MAC, World
+
+HOLDER = AddressHolder(node="far", mac=OTHER_MAC, nonce="first", failover_seconds=3)
+FAR, ROUTER = Answer("192.0.2.50", OTHER_MAC), Answer(GATEWAY, "02:00:00:00:00:01")
+
+
+@pytest.fixture
+async def world(tmp_path):
+    made = World(tmp_path)
+    await made.restart()
+    made.wire.asker.machines = {FAR, ROUTER}
+    yield made
+    await made.close()
+
+
+async def set_holder(world, holder):
+    lease = AddressLease.of(world.node.engine.context.record(world.row).allocation).id
+    world.provider.holders = {lease: holder} if holder else {}
+    world.provider.holders_changed.set()
+    await world.run(2)
+
+
+async def report(world):
+    (entry,) = (await world.node.source.read(world.row.claim)).entries
+    return StatusData.decode(entry.data).holder_report
+
+
+@pytest.fixture
+async def standby(world):
+    await world.start_pod(AddressRole.STANDBY)
+    await set_holder(world, HOLDER)
+    assert await report(world) == HolderReport(nonce="first", answers=True)
+    return world
+
+
+async def test_a_standby_writes_its_status_only_on_a_change_and_at_once_for_a_silent_holder(standby):
+    written = standby.node.status_queue.written[standby.row.claim.uid]
+    await standby.run(20)
+    assert standby.node.status_queue.written[standby.row.claim.uid] is written
+
+    standby.wire.asker.machines.remove(FAR)
+    await standby.run(2.9)
+    assert (await report(standby)).answers
+    await standby.run(0.5)
+    assert await report(standby) == HolderReport(nonce="first", answers=False)
+
+    standby.wire.asker.machines.remove(ROUTER)
+    await standby.run(2)
+    assert await report(standby) is None
+
+
+async def test_a_gateway_on_the_standbys_node_is_no_witness(standby):
+    standby.wire.asker.own_macs.add(ROUTER.mac)
+    standby.wire.asker.machines.remove(FAR)
+    await standby.run(10)
+    assert await report(standby) is None
+
+
+@pytest.mark.parametrize("change", ["none", "same node"])
+async def test_a_standby_without_a_holder_on_another_node_stops_asking_and_closes_its_sockets(standby, change):
+    await set_holder(standby, None if change == "none" else replace(HOLDER, node=standby.node.engine.context.pool))
+    standby.wire.asker.asked.clear()
+    await standby.run(5)
+    assert (await report(standby), standby.wire.asker.asked, standby.wire.asker.has_sockets) == (None, [], False)
+
+
+async def test_after_a_restart_a_holder_must_answer_again_before_its_silence_counts(standby):
+    standby.wire.asker.machines.remove(FAR)
+    await standby.restart()
+    await standby.run(10)
+    assert await report(standby) is None
+
+
+@pytest.mark.parametrize(
+    ("role", "took_over", "repeats"),
+    [(AddressRole.ACTIVE, True, 3), (AddressRole.ACTIVE, False, 0), (AddressRole.STANDBY, True, 0)],
+)
+async def test_only_an_unmuted_link_that_took_over_repeats_its_announcement(world, role, took_over, repeats):
+    await world.start_pod(role)
+    await set_holder(world, replace(HOLDER, node=world.node.engine.context.pool, took_over=took_over))
+    await world.run(8)
+    assert [each.addresses for each in world.wire.asker.announced] == [("192.0.2.50",)] * repeats

@@ -1,0 +1,109 @@
+"""A standby's questions to its holder and to the gateway, on real packets."""
+
+import contextlib
+import json
+
+import pytest
+
+from dragoman_kit import pod as kit
+from dragoman_kit.netlink import Netlink
+from dragoman_kit.pod._asking import Asker, AttachedLink
+from dragoman_kit.pod._own_macs import on_this_node
+from dragoman_testkit import netns as namespaces
+from dragoman_testkit.waiting import until
+from tests.support.iproute import ip
+from tests.support.standby_links import ADDRESSES, CLIENT, V4, V6, Lan, check_questions
+
+pytestmark = pytest.mark.kernel
+
+GUEST = "02:00:00:00:00:42"
+
+
+@pytest.fixture
+def kind():
+    return "macvlan"
+
+
+@pytest.fixture
+def lan(pod, kind):
+    made = Lan(kind, pod)
+    yield made
+    made.client.end()
+
+
+@pytest.fixture
+def asker():
+    with contextlib.closing(Asker()) as made:
+        yield made
+
+
+def link_of(lan, pod=None):
+    return AttachedLink((pod or lan.pod).netns, "net1", lan.identity)
+
+
+@pytest.mark.parametrize(
+    "kind", ["macvlan", *(pytest.param(kind, marks=pytest.mark.variation) for kind in ("bridge port", "whole link"))]
+)
+def test_a_muted_link_hears_a_holder_by_unicast(lan):
+    check_questions(lan)
+
+
+def test_a_holders_announcements_are_no_answers(lan, asker):
+    lan.give_client(*ADDRESSES)
+    lan.attach()
+    link = link_of(lan)
+    with lan.client.entered(), Netlink() as netlink:
+        holder = netlink.link("switch")
+    for address in (V4, V6):
+        asker.ask({link: (address, "02:00:00:00:00:99")}, 0)
+
+    kit.announce(lan.client.netns, holder, ADDRESSES)
+    assert asker.ask({link: (CLIENT[V4], holder.mac)}, 30).answers[link] == {(CLIENT[V4], holder.mac)}
+
+
+def test_a_link_that_is_down_has_sent_no_question_and_asks_again_once_it_is_up(lan, asker):
+    lan.attach()
+    link = link_of(lan)
+    question = {link: (CLIENT[V4], None)}
+    assert asker.ask(question, 30).answers[link]
+
+    with lan.pod.entered():
+        ip("link set net1 down")
+    assert asker.ask(question, 0)[:2] == (set(), {link})
+
+    with lan.pod.entered():
+        ip("link set net1 up")
+    until(lambda: asker.ask(question, 0.2).answers.get(link), "the gateway answers")
+
+
+@pytest.mark.parametrize("kind", ["bridge port"])
+def test_asking_keeps_no_namespace_alive(lan, asker):
+    other = namespaces.Pod()
+    lan.attach(pod=other)
+    link = link_of(lan, other)
+    assert asker.ask({link: (CLIENT[V4], None)}, 30).answers[link]
+
+    other.end()
+    assert asker.ask({link: (CLIENT[V4], None)}, 0).failed == {link}
+    until(lambda: "port@" not in ip("link show"), "the pod's veth pair is gone")
+
+
+@pytest.mark.parametrize(
+    ("kind", "cabling"),
+    [
+        ("macvlan", ["link add guest link parent netns {} type macvlan mode bridge"]),
+        ("bridge port", ["link add tap up master br0 type veth peer name guest netns {}"]),
+    ],
+)
+def test_a_gateway_in_another_namespace_of_the_node_is_recognized(lan, asker, cabling):
+    lan.attach()
+    link = link_of(lan)
+    with namespaces.pod() as guest:
+        ip(*(line.format(guest.netns.path) for line in cabling))
+        with guest.entered():
+            ip(f"link set guest address {GUEST} up", "address add 192.0.2.2/24 dev guest")
+        until(lambda: asker.ask({link: ("192.0.2.2", None)}, 0.2).answers.get(link), "the guest answers")
+        ((_, router),) = asker.ask({link: (CLIENT[V4], None)}, 30).answers[link] - {("192.0.2.2", GUEST)}
+
+        parent = json.loads(ip("link show parent", options=["-json"]))[0]["address"]
+        assert on_this_node([GUEST, parent, router]) == {GUEST, parent}
