@@ -51,9 +51,11 @@ OTHER_WARNINGS = {
     "Recovering UpgradeBlocked",
     "they quote an error, which names the key or the cause": "DeviceNotAttached InvalidService LeftToMultus "
     "NetworkKeysIgnored NetworkUnavailable",
-    "it describes intended behaviour": "FlowChanged",
+    "they describe intended behaviour": "AddressFailover FlowChanged",
 }
 EVENT_ADVICE = {
+    "AddressFailoverBlocked": "dragoman explain shows why for pod",
+    "AddressFailoverDelayed": "check that its agent runs and is up to date",
     "AddressNotPersistent": "restart the virtual machine",
     "AddressNotPublished": "use addressFrom, or have that rule added",
     "AddressReplaced": "exclude the addresses of other machines from",

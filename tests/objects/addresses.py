@@ -63,6 +63,24 @@ def with_role(body, role):
     return body
 
 
+def with_fixed(body, role=None):
+    """Return a claim from ``claim`` whose address is a fixed one, with that role. See ``fixed_reservation``."""
+    answer = with_role(body, role)["status"]["devices"][0]["data"]["addresses"]
+    reservation = fixed_reservation(answer["addresses"][0].partition("/")[0], answer["state"]["pool"])
+    answer["state"] |= {"reservation": reservation["metadata"]["name"], "reservationSpec": reservation["spec"]}
+    return body
+
+
+def fixed_reservation(address, pool, *, pod="", node=""):
+    """Return the AddressReservation of a fixed IPv4 address, which that pod from ``claim`` holds."""
+    spec = {"pool": pool, "namespace": "default", "owner": {"kind": "FixedAddress", "name": address}, "device": ""}
+    spec |= {"mac": "02:00:00:00:00:01", "addresses": [address]}
+    if pod:
+        spec |= {"nodeName": node, "lease": f"lease-{pod}", "podName": pod, "podUID": f"uid-{pod}"}
+    metadata = {"name": f"fixed-{address}"}
+    return {"apiVersion": "dragoman.dev/v1alpha1", "kind": "AddressReservation", "metadata": metadata, "spec": spec}
+
+
 def with_service_addresses(pool, *spans):
     """Return the pool as the controller of Networks marks it, if LoadBalancer Services have these addresses."""
     return with_record(pool, PoolRecord(service_addresses=ipset.IpSet(map(ipset.parse, spans))))

@@ -13,6 +13,7 @@ from dragoman_addresses.pool import _failover
 from dragoman_addresses.pool._reservations import FIXED, Holder, Owner, new_reservation
 from dragoman_kit.claims import HolderReport
 from dragoman_kit.nodes import NodeState
+from dragoman_kit.pools.holders import FAILOVER_ANNOTATION
 
 READY = PodRecord(uid="p", is_ready=True)
 UNREADY = PodRecord(uid="p")
@@ -318,7 +319,7 @@ def test_a_mark_for_one_move_is_removed(ending):
         service.ready(a=True)
     elif ending == "an older agent takes it":
         service.hand_over("a", "b")
-        service.reservation = service.reservation.with_annotation(_failover.ANNOTATION, "{}")
+        service.reservation = service.reservation.with_annotation(FAILOVER_ANNOTATION, "{}")
     else:
         service.reservation = service.reservation.with_holders(())
         del service.links["b"]

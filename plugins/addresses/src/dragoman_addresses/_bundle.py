@@ -2,11 +2,11 @@
 
 import functools
 
-from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS
 from dragoman_addresses.pool.blocks import ADDRESS_BLOCKS
 from dragoman_hookspecs import Cluster, JsonObject, ObjectKind, RegisterBundle
 from dragoman_kit.commands.kinds import ADDRESS_POOLS
 from dragoman_kit.commands.reader import ClusterReader
+from dragoman_kit.pools.holders import ADDRESS_RESERVATIONS
 
 _METADATA = ("name", "uid", "generation", "creationTimestamp", "deletionTimestamp", "finalizers", "ownerReferences")
 

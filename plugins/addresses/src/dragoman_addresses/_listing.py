@@ -11,10 +11,10 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import NamedTuple
 
-from dragoman_addresses.claims import Usage, usages
+from dragoman_addresses.claims import Usage, usages, with_standings
 from dragoman_addresses.controller._conflicts import Conflicts
 from dragoman_addresses.controller._watches import node_addresses
-from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, FIXED, Reservation
+from dragoman_addresses.pool._reservations import FIXED, Reservation
 from dragoman_addresses.spec import Pool, StoredPool, read_pools
 from dragoman_hookspecs import AddressRole, Connect, JsonObject, json_key
 from dragoman_kit.annotations import PoolAnnotations
@@ -24,6 +24,7 @@ from dragoman_kit.commands.terminal import printable, table
 from dragoman_kit.documents import to_yaml
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools import kinds as address_kinds
+from dragoman_kit.pools.holders import ADDRESS_RESERVATIONS
 from dragoman_kit.pools.ipset import IpSet
 from dragoman_kit.pools.spec import network_named
 
@@ -156,8 +157,9 @@ def report(query: Query, connect: Connect) -> Report:
     else:
         objects, incomplete = _read_cluster(query, connect)
     pools = {name: pool for name, pool in read_pools(objects["AddressPool"]).items() if isinstance(pool, Pool)}
-    held = _held(objects["ResourceClaim"], pools)
-    in_use = {usage.address for usage in held if usage.pool and not usage.standby}
+    reservations = {body["metadata"]["name"]: body for body in objects["AddressReservation"]}
+    held = with_standings(_held(objects["ResourceClaim"], pools), reservations.get)
+    in_use = {usage.address for usage in held if usage.pool and not (usage.standby or usage.is_displaced)}
     fixed = [usage for pool in pools.values() for usage in _fixed(pool) if usage.address not in in_use]
     listed = in_use.union(usage.address for usage in fixed)
     kept = [usage for body in objects["AddressReservation"] for usage in _kept(body) if usage.address not in listed]
@@ -222,6 +224,8 @@ def _row(usage: Usage, state: str, pod_network: str) -> Row:
 
 
 def _state_of_held(usage: Usage) -> str:
+    if usage.is_displaced:
+        return "Displaced"
     if usage.standby:
         return "Standby"
     if usage.role is AddressRole.UNCONFIRMED:

@@ -1,12 +1,15 @@
 """Reads nodes, pods and claims once for all parts of ``dragoman explain`` and ``status``."""
 
-from dragoman_addresses.claims import Usage, usages
+from collections.abc import Iterable
+
+from dragoman_addresses.claims import Usage, usages, with_standings
 from dragoman_addresses.controller._conflicts import DownNode
 from dragoman_hookspecs import ExplainSubject, JsonObject, ObjectReader
 from dragoman_kit.commands.kinds import NODES, PODS, RESOURCE_CLAIMS
 from dragoman_kit.commands.reader import once_per_reader
 from dragoman_kit.json_access import text_at
 from dragoman_kit.nodes import NodeState
+from dragoman_kit.pools.holders import ADDRESS_RESERVATIONS
 
 
 @once_per_reader
@@ -40,7 +43,18 @@ def pod_of(objects: ObjectReader, usage: Usage) -> JsonObject:
 @once_per_reader
 def usages_in(objects: ObjectReader, namespace: str) -> list[Usage]:
     """Return the addresses of the claims in a namespace, or in all namespaces for ""."""
-    return [usage for claim in objects.list(RESOURCE_CLAIMS, namespace) or () for usage in usages(claim)]
+    return usages_of(objects, objects.list(RESOURCE_CLAIMS, namespace) or ())
+
+
+def usages_of(objects: ObjectReader, claims: Iterable[JsonObject]) -> list[Usage]:
+    """Return the addresses of these claims. The reservations are listed only if one of them is fixed."""
+    reported = (usage for claim in claims for usage in usages(claim))
+    return with_standings(reported, lambda name: _reservations(objects).get(name))
+
+
+@once_per_reader
+def _reservations(objects: ObjectReader) -> dict[str, JsonObject]:
+    return {body["metadata"]["name"]: body for body in objects.list(ADDRESS_RESERVATIONS) or ()}
 
 
 def readable_scope(request: ExplainSubject, objects: ObjectReader) -> str:

@@ -18,7 +18,6 @@ from dragoman_addresses.pool import _fixed, _jobs
 from dragoman_addresses.pool._diagnosis import UNKNOWN_POD, Diagnosis, Wait, WaitState
 from dragoman_addresses.pool._identity import machine_instance
 from dragoman_addresses.pool._reservations import (
-    ADDRESS_RESERVATIONS,
     DAEMON_SET,
     FIXED,
     IPAM_CLAIM,
@@ -36,6 +35,7 @@ from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.nodes import NodeState
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.fixed import Slot
+from dragoman_kit.pools.holders import ADDRESS_RESERVATIONS
 
 
 @dataclass(frozen=True, slots=True)

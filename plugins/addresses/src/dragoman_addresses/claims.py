@@ -12,8 +12,8 @@ the claim's allocation or the entry's ``networkData``.
 import contextlib
 import functools
 import sys
-from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
 from dragoman_hookspecs import AddressRole, JsonObject, merge_parameters, select_parameters, values
@@ -22,7 +22,8 @@ from dragoman_kit.commands.kinds import RESOURCE_CLAIMS, collection_paths
 from dragoman_kit.controllers import shared
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.networks import VfCount
-from dragoman_kit.pools import ipset
+from dragoman_kit.pools import holders, ipset
+from dragoman_kit.pools.holders import Standing
 
 CLAIMS = tuple(collection_paths(RESOURCE_CLAIMS).values())
 
@@ -68,9 +69,11 @@ class Usage:
     pod_network: str = ""
     """The name of the device's Network."""
     live: bool = True
-    """Whether a pod has the device now, and its link is not muted."""
+    """Whether a pod has the device now, and its link is neither muted nor displaced."""
     role: AddressRole | None = None
     """Set if the address can move between running pods."""
+    standing: Standing | None = field(default=None, compare=False)
+    """What the reservation of a fixed address says about the link. ``with_standings`` sets it."""
     is_requested: bool = False
     """Whether the parameter ``requestedAddresses`` has chosen it."""
     ipam_claim: str = ""
@@ -86,6 +89,33 @@ class Usage:
     def standby(self) -> bool:
         """Whether its pod does not hold the address, and only waits to take it over."""
         return self.role is AddressRole.STANDBY
+
+    @property
+    def reservation(self) -> str:
+        """The name of its reservation if its link has a fixed address, and otherwise ""."""
+        return holders.fixed_reservation(self.state)
+
+    @property
+    def is_holder(self) -> bool:
+        """Whether the reservation of its fixed address is known to name its pod."""
+        return self.standing is Standing.HOLDER
+
+    @property
+    def is_displaced(self) -> bool:
+        """Whether its pod has lost the address in a failover, and its agent has not reported that."""
+        return self.standing is Standing.DISPLACED
+
+
+def with_standings(reported: Iterable[Usage], find_reservation: Callable[[str], JsonObject | None]) -> list[Usage]:
+    """Return the usages, each with what its reservation says. Only those of fixed addresses are looked up."""
+
+    def with_standing(usage: Usage) -> Usage:
+        if not (name := usage.reservation) or (reservation := find_reservation(name)) is None:
+            return usage
+        standing = holders.standing(reservation, usage.node, usage.pod_uid, usage.role)
+        return replace(usage, standing=standing, live=usage.live and standing is not Standing.DISPLACED)
+
+    return list(map(with_standing, reported))
 
 
 def usages(claim: JsonObject, network_of_pool: Callable[[str], str] = lambda _: "") -> tuple[Usage, ...]:

@@ -9,12 +9,13 @@ from dragoman.aio.clock import SystemClock
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.cluster import KubeCluster
+from dragoman_addresses.controller import _displaced
 from dragoman_addresses.controller.loop import AddressController
 from dragoman_addresses.settings import ControllerSettings
 from dragoman_addresses.spec import API_VERSION
 from dragoman_hookspecs import Context, RunController
 from dragoman_testkit.sandbox.apiserver import ApiServer
-from tests.objects.addresses import address_pool, claim, node_object, with_role
+from tests.objects.addresses import address_pool, claim, fixed_reservation, node_object, with_fixed
 
 
 @pytest.mark.parametrize("status", [422, 500])
@@ -139,7 +140,8 @@ async def test_a_nodes_address_is_reserved_and_a_pod_that_has_it_is_reported_unt
             await running
 
 
-async def test_a_standby_and_the_pod_that_a_failover_left_on_a_dead_node_are_counted_but_no_duplicates(tmp_path):
+async def test_standbys_and_displaced_pods_are_counted_but_no_duplicates(tmp_path, monkeypatch):
+    monkeypatch.setattr(_displaced, "_SILENT_SECONDS", 0)
     problems, metrics, loop = asyncio.Queue(), [], asyncio.get_running_loop()
     context = Context(
         node_name="",
@@ -153,16 +155,21 @@ async def test_a_standby_and_the_pod_that_a_failover_left_on_a_dead_node_are_cou
         ("dns-b", 1, "b", "standby"),
         ("moved", 2, "a", "active"),
         ("left", 2, "dead", "active"),
-        ("twin-a", 3, "a", "active"),
-        ("twin-b", 3, "b", "active"),
+        ("rebooted", 2, "b", "active"),
+        ("twin-a", 3, "a", None),
+        ("twin-b", 3, "b", None),
     ]
     async with ApiServer() as server, KubeClient(Access(server=server.url), timeout=60) as client:
         server.create(address_pool("lan", "192.0.2.0/29"))
-        dead = node_object("dead", "Unknown")
-        server.update_status(server.create(dead) | {"status": dead["status"]})
+        for node in (node_object("a", "True"), node_object("b", "True"), node_object("dead", "Unknown")):
+            server.update_status(server.create(node) | {"status": node["status"]})
+        for host, pod in enumerate(("dns-a", "moved", "twin-a"), 1):
+            # One that is created with its addresses counts as restored from a backup.
+            held = fixed_reservation(f"192.0.2.{host}", "lan", pod=pod, node="a")
+            server.update(server.create(held | {"spec": held["spec"] | {"addresses": []}}) | {"spec": held["spec"]})
         spec = {"devices": {"requests": [{"name": "net", "exactly": {"deviceClassName": "any"}}]}}
         for pod, host, node, role in links:
-            body = with_role(claim(pod, f"192.0.2.{host}/29", pool="lan", node=node), role)
+            body = with_fixed(claim(pod, f"192.0.2.{host}/29", pool="lan", node=node), role)
             server.update_status(server.create(body | {"spec": spec}) | {"status": body["status"]})
         cluster = KubeCluster(client, SystemClock(), loop, manager="tests")
         request = RunController(cluster=cluster, stopped=threading.Event(), metrics=metrics.append)
@@ -170,14 +177,15 @@ async def test_a_standby_and_the_pod_that_a_failover_left_on_a_dead_node_are_cou
         running = asyncio.create_task(asyncio.to_thread(controller.run_controller, request))
         try:
             async with asyncio.timeout(60):
-                while not (found := await problems.get()):
+                while len(found := await problems.get()) < 2:
                     pass
-            assert ["192.0.2.3 is used by" in each.message for each in found] == [True]
-            for role, count in (("active", 1), ("standby", 1), ("unconfirmed", 0)):
-                assert (
-                    f'dragoman_fixed_address_pods{{address="192.0.2.1",pool="lan",role="{role}"}} {count}'
-                    in metrics[0]()
-                )
+            duplicate, displaced = found
+            assert "192.0.2.3 is used by" in duplicate.message
+            assert duplicate.advice.startswith("keep pod default/twin-a,")
+            assert displaced.message.startswith("the agent of node b has not muted pod default/rebooted (192.0.2.2),")
+            for host, role, count in ((1, "standby", 1), (1, "unconfirmed", 0), (2, "active", 1), (2, "displaced", 2)):
+                sample = f'dragoman_fixed_address_pods{{address="192.0.2.{host}",pool="lan",role="{role}"}} {count}'
+                assert sample in metrics[0]()
         finally:
             request.stopped.set()
             await running

@@ -8,8 +8,9 @@ from click.testing import CliRunner
 from dragoman.cli.main import main
 from dragoman_addresses._fixed_commands import status as fixed_status
 from dragoman_hookspecs import ExplainStatus
+from dragoman_kit.annotations import PoolRecord, with_record
 from dragoman_kit.pools.fixed import EXEMPT_LABEL
-from tests.objects.addresses import address_pool, claim, with_role
+from tests.objects.addresses import address_pool, claim, node_object, with_role
 
 RANGE = {"cidr": "192.0.2.0/24", "start": "192.0.2.200", "end": "192.0.2.250"}
 LABELS, RENAMED = {"app": "hub"}, {"app.kubernetes.io/name": "hub"}
@@ -92,6 +93,18 @@ def test_status_compares_a_replica_with_its_own_slot_and_leaves_out_those_beyond
 def test_status_notes_a_pod_that_has_only_one_of_two_merged_items():
     (note,), _ = status(running(host=50), [HUB, HUB | {"addresses": ["2001:db8::50"]}])
     assert "fixes 192.0.2.50 and 2001:db8::50 for pod default/hub, but it has 192.0.2.50" in note
+
+
+@pytest.mark.parametrize(
+    ("seconds", "nodes", "controllers", "is_noted"),
+    [(3, "ab", 1, True), (0, "ab", 1, False), (3, "a", 1, False), (3, "ab", 2, False), (3, "ab", 0, False)],
+)
+def test_status_notes_a_failover_that_depends_on_one_controller(seconds, nodes, controllers, is_noted):
+    pool = with_record(address_pool("lan", RANGE, fixed=[HUB]), PoolRecord(failover_seconds=seconds))
+    objects = Objects([pool, *map(node_object, nodes), *running(host=50)])
+    request = ExplainStatus(objects=objects, driver="net.dragoman.dev", running_pods=lambda _: [{}] * controllers)
+
+    assert ["only one controller runs" in note.text for note in fixed_status.notes(request)] == [True] * is_noted
 
 
 def test_status_reads_no_pods_without_items_or_for_another_node():

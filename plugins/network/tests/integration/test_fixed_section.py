@@ -8,7 +8,7 @@ from dragoman.cli.main import main
 from dragoman_network.translate import translate
 from dragoman_testkit.objects import DRIVER
 from plugins.network.tests.integration.world import LAN
-from tests.objects.addresses import claim, with_role
+from tests.objects.addresses import claim, fixed_reservation, with_fixed
 
 DNS = {"namespace": "infra", "podLabels": {"app": "dns"}, "addresses": ["192.0.2.53"]}
 DB = {"namespace": "data", "statefulSet": "db", "addresses": ["192.0.2.8-192.0.2.9"]}
@@ -16,7 +16,7 @@ MANY = {"namespace": "web", "podLabels": {"app": "web"}, "addresses": ["192.0.2.
 
 
 def member(pod, host, role=None, **place):
-    body = with_role(claim(pod, f"192.0.2.{host}/24", pool="lan", **place), role)
+    body = with_fixed(claim(pod, f"192.0.2.{host}/24", pool="lan", **place), role)
     return body | {"spec": {"devices": {"requests": [{"name": "net", "exactly": {"deviceClassName": "lan"}}]}}}
 
 
@@ -41,6 +41,14 @@ def test_one_table_has_the_holders_the_standbys_and_the_free_addresses():
         (["192.0.2.9"], "pod data/db-1", "data/db-1", "a", "active", ""),
         (["192.0.2.60-192.0.2.89"], "a pod of namespace web with app=web", "none", "", "", ""),
     ]
+
+
+def test_a_pod_that_a_failover_has_displaced_is_not_shown_as_active():
+    pods = member("dns-a", 53, "active"), member("dns-b", 53, "active", node="b")
+
+    fixed = section(*pods, fixed_reservation("192.0.2.53", "lan", pod="dns-b", node="b"), fixed=[DNS])
+
+    assert [(row["node"], row["role"]) for row in fixed["items"]] == [("b", "active"), ("a", "displaced")]
 
 
 def test_without_claims_the_holders_are_unknown_and_without_items_there_is_no_table():

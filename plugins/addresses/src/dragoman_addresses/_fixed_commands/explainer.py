@@ -7,27 +7,28 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from dragoman_addresses import _stalled_updates, _waiting_pods
-from dragoman_addresses._lookups import down_nodes, pod_of, usages_in
+from dragoman_addresses._lookups import down_nodes, pod_of, usages_in, usages_of
 from dragoman_addresses._pod import Pod
 from dragoman_addresses._readiness import Readiness
 from dragoman_addresses._stalled_updates import Standby
-from dragoman_addresses.claims import Usage, named_pools, usages
+from dragoman_addresses.claims import Usage, named_pools
 from dragoman_addresses.controller import _missed_addresses
+from dragoman_addresses.controller._failover.rules import UNREADY_SECONDS
 from dragoman_addresses.pool import _jobs
 from dragoman_addresses.pool._diagnosis import WaitState
 from dragoman_addresses.pool._fixed import item_of, slots_of
-from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, Reservation
+from dragoman_addresses.pool._reservations import Reservation
 from dragoman_addresses.spec import Pool, valid_pool
 from dragoman_hookspecs import AddressRole, Cause, ExplainSubject, Fact, ObjectReader
 from dragoman_kit.commands.kinds import ADDRESS_POOLS, EVENTS
 from dragoman_kit.commands.reader import once_per_reader
 from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.pools import ipset
+from dragoman_kit.pools.holders import ADDRESS_RESERVATIONS
 from dragoman_kit.wording import some
 
 _CONTAINER_FAILS: Final = ("Unhealthy", "BackOff", "Failed")
 """The reasons of the kubelet's events about a failed probe, a crash loop, and a container that cannot be created."""
-_GIVE_WAY_SECONDS: Final = 10
 
 
 def explain(request: ExplainSubject) -> Iterator[Cause | Fact]:
@@ -37,7 +38,7 @@ def explain(request: ExplainSubject) -> Iterator[Cause | Fact]:
         return
 
     pod = Pod.of(request.subject)
-    own = [usage for claim in request.claims for usage in usages(claim)]
+    own = usages_of(request.nearby, request.claims)
     pools = _pools_with_fixed(request.nearby)
     for name in sorted(names & pools.keys()):
         pool = pools[name]
@@ -81,7 +82,11 @@ def _explain_role(request: ExplainSubject, pod: Pod, pool: Pool, assigned: Seque
     of_address = (usage for usage in of_namespace if usage.pool and usage.address == own.address)
     others = [usage for usage in of_address if usage.pod_uid != own.pod_uid]
 
-    if own.role is AddressRole.UNCONFIRMED:
+    if own.is_displaced:
+        yield _displaced(request, own, addresses, others)
+    elif own.standby and own.is_holder:
+        yield _successor(request, pod, own, addresses, others)
+    elif own.role is AddressRole.UNCONFIRMED:
         yield Cause(
             text=f"{own.interface} is muted, because {addresses} may have moved while the link was down",
             advice="it answers again once it has carrier, and the API server or its probe shows that no other pod does",
@@ -92,6 +97,29 @@ def _explain_role(request: ExplainSubject, pod: Pod, pool: Pool, assigned: Seque
         yield Fact(text=f"it answers for {addresses}; on standby: {some(standbys)}", interface=own.interface)
     elif own.role and _failover_seconds(pool, pod):
         yield Fact(text=f"it answers for {addresses}; no pod is on standby", interface=own.interface)
+
+
+def _displaced(request: ExplainSubject, own: Usage, addresses: str, others: Sequence[Usage]) -> Cause:
+    """Return the cause for a pod whose claim still reports an address that has failed over."""
+    holder = next((f"pod {usage.pod} on node {usage.node}" for usage in others if usage.is_holder), "a standby")
+    text = f"{own.interface} has lost {addresses} in a failover to {holder}, and node {own.node} has not reported since"
+    if down_nodes(request.nearby)(own.node):
+        return Cause(text=text, advice="bring that node back; its agent then mutes the link, and this pod stands by")
+    return Cause(text=text, advice="check that its agent runs and reaches the API server; it then mutes the link")
+
+
+def _successor(request: ExplainSubject, pod: Pod, own: Usage, addresses: str, others: Sequence[Usage]) -> Cause:
+    """Return the cause for a standby that has the reservation, and has not unmuted its link."""
+    text = f"{own.interface} is to take over {addresses}"
+    if not (answered := _latest_message(request.nearby, pod, ("AddressStillAnswered",))):
+        advice = f"it answers once its probe has ended; if that lasts, check the agent of node {own.node}"
+        return Cause(text=f"{text}, and is still muted", advice=advice)
+    if old := next((usage for usage in others if usage.is_displaced), None):
+        return Cause(
+            text=f"{text}, but stays muted while the old holder, pod {old.pod} on node {old.node}, still answers",
+            advice=f"let the agent of node {old.node} reach the API server again, or shut that node down",
+        )
+    return Cause(text=f"{text}, and its agent reports: {answered}", advice="stop the machine that has that MAC")
 
 
 def _standby(
@@ -118,14 +146,14 @@ def _standby(
     if standby.readiness.is_unready:
         return _unready_standby(request, standby, text)
     if standby.readiness.is_ready and Readiness.of(holder_body).is_unready and not standby.holder.is_terminating:
-        delay = f"{seconds} s" if seconds else f"{_GIVE_WAY_SECONDS} s, or longer if it has lost the address before"
+        delay = f"{seconds} s" if seconds else f"{UNREADY_SECONDS} s, or longer if it has lost the address before"
         advice = (
             f"the controller moves the address to a ready standby once that pod has been unready for {delay}; "
             "if it stays, see that pod's events and 'dragoman status --cluster'"
         )
         return Cause(text=f"{text}, although that pod is not ready", advice=advice)
 
-    failure = f"unready or without a working link for {seconds} s" if seconds else f"unready for {_GIVE_WAY_SECONDS} s"
+    failure = f"unready or without a working link for {seconds} s" if seconds else f"unready for {UNREADY_SECONDS} s"
     return Cause(
         text=text, advice=f"nothing: a ready standby takes over when that pod has ended, or has been {failure}"
     )
@@ -134,7 +162,7 @@ def _standby(
 def _unready_standby(request: ExplainSubject, standby: Standby, role: str) -> Cause:
     """Return the cause for a standby that is not ready. ``role`` says for whom it stands by."""
     state = standby.readiness.container_state
-    if message := _kubelet_warning(request.nearby, standby.pod):
+    if message := _latest_message(request.nearby, standby.pod, _CONTAINER_FAILS):
         state += f" (the kubelet reports: {message})"
     if standby.is_of_update:
         advice = f"the old pod ends only once this one is ready, so {_stalled_updates.advice(standby.pod)}"
@@ -146,9 +174,9 @@ def _unready_standby(request: ExplainSubject, standby: Standby, role: str) -> Ca
     return Cause(text=f"{state}; {role}", advice=advice)
 
 
-def _kubelet_warning(objects: ObjectReader, pod: Pod) -> str:
-    """Return the kubelet's latest message about a container of the pod that fails, or ""."""
-    events = (event for event in objects.list(EVENTS, pod.namespace) or () if event.get("reason") in _CONTAINER_FAILS)
+def _latest_message(objects: ObjectReader, pod: Pod, reasons: Sequence[str]) -> str:
+    """Return the message of the pod's latest event with one of these reasons, or ""."""
+    events = (event for event in objects.list(EVENTS, pod.namespace) or () if event.get("reason") in reasons)
     own = (event for event in events if text_at(event, "involvedObject", "uid") == pod.uid)
     # The API server writes UTC, so the times sort as text.
     latest = max(own, key=lambda event: text_at(event, "lastTimestamp"), default={})

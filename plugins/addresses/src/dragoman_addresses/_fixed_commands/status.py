@@ -1,6 +1,7 @@
 """Adds notes on fixed addresses to ``dragoman status``: pods that lack theirs, and items that seem to miss their pod.
 
-Without a pool that has items, it reads no pods and decodes no claims.
+It also notes a failover that depends on one controller. Without a pool that has items, it reads no pods and decodes no
+claims.
 """
 
 import itertools
@@ -8,12 +9,13 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 
+from dragoman_addresses._lookups import node_states
 from dragoman_addresses._missing_pools import pools_in_use
 from dragoman_addresses._pod import Pod
 from dragoman_addresses.claims import Usage, named_pools, unreported_nodes, usages
 from dragoman_addresses.controller._missed_addresses import missed_address
 from dragoman_addresses.pool._fixed import item_of, select
-from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, FIXED, Reservation
+from dragoman_addresses.pool._reservations import FIXED, Reservation
 from dragoman_addresses.pool._workloads import is_of_job
 from dragoman_addresses.spec import Pool, valid_pool
 from dragoman_hookspecs import Cause, ExplainStatus, ObjectReader
@@ -21,10 +23,12 @@ from dragoman_kit.commands.kinds import PODS, RESOURCE_CLAIMS
 from dragoman_kit.commands.reader import once_per_reader
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.pools.fixed import EXEMPT_LABEL, FixedItem
+from dragoman_kit.pools.holders import ADDRESS_RESERVATIONS
 from dragoman_kit.wording import some
 
 _MAX_NOTES: Final = 20
 """Of each of the two kinds."""
+_CONTROLLERS: Final = "app.kubernetes.io/name=dragoman,app.kubernetes.io/component=controller"
 
 
 class _PoolPod(NamedTuple):
@@ -47,6 +51,20 @@ def notes(request: ExplainStatus) -> Iterator[Cause]:
     yield from _limited(missed, "more pods that lack their fixed address")
     unused = (note for name, own in members.items() for note in _unused(request, pools[name], own))
     yield from _limited(unused, "more items of fixed whose addresses no pod has")
+    yield from _single_controller(request, pools)
+
+
+def _single_controller(request: ExplainStatus, pools: Mapping[str, Pool]) -> Iterator[Cause]:
+    """Yield a note if addresses fail over, and the loss of one of several nodes would stop the only controller."""
+    names = sorted(name for name, pool in pools.items() if any(item.fails_over for item in pool.fixed))
+    if request.node or not names or len(node_states(request.objects)) < 2:
+        return
+    if len(request.running_pods(_CONTROLLERS) or ()) == 1:
+        yield Cause(
+            text=f"network {some(names)} has failoverSeconds, but only one controller runs; "
+            "if its node fails, no address fails over for about a minute",
+            advice="set controller.replicas to 2 in the chart's values",
+        )
 
 
 def _limited(all_notes: Iterator[Cause], rest: str) -> Iterator[Cause]:

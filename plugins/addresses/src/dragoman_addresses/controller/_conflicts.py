@@ -24,7 +24,7 @@ from dragoman_addresses.claims import Usage
 from dragoman_addresses.controller._wiring import Wiring
 from dragoman_addresses.pool._reservations import MACHINE_INSTANCE, SPEC_KEY, STATE_KEY
 from dragoman_addresses.spec import Pool
-from dragoman_hookspecs import AddressRole, Problem
+from dragoman_hookspecs import Problem
 from dragoman_kit.json_access import text_at
 from dragoman_kit.nodes import NodeState
 from dragoman_kit.pools import ipset
@@ -37,6 +37,7 @@ _PROBLEMS = 5
 ONE_RANGE = "have the addresses assigned from one range for all nodes"
 SEPARATE_RANGES = "give the two networks separate ranges, then recreate the pods of the one that you changed"
 ONE_MAC = "give one of them another mac, or none, and recreate that pod"
+_UNKNOWN_HOLDER = "keep the pod that the AddressReservation of this fixed address names, and delete the other"
 type DownNode = Callable[[str], NodeState | None]
 """Returns the state of the node with this name, if that is down."""
 
@@ -65,16 +66,15 @@ class Duplicate:
         # The integers of one IP address differ only if they encode different networks.
         return usage.pool != other.pool and usage.address != other.address
 
-    def is_left_by_failover(self, down: DownNode) -> bool:
-        """Return whether a standby has taken the address over from a pod whose node is down, and so reports nothing.
-
-        The standby was unmuted only after its probe had shown that the other pod no longer answers.
-        """
+    @property
+    def advice_for_fixed(self) -> str:
+        """The advice for a pod that may hold a fixed address, which must not be deleted. Empty for any other."""
         usage, other = self.usage, self.other
-        if isinstance(other, str) or (usage.pool, usage.address) != (other.pool, other.address):
-            return False
-        pairs = itertools.permutations((usage, other))
-        return any(new.role is AddressRole.ACTIVE and down(old.node) for new, old in pairs)
+        if self.is_of_mac or not usage.reservation:
+            return ""
+        if usage.is_holder or isinstance(other, str) or other.reservation != usage.reservation:
+            return "keep this pod, whose fixed address it is, and give the other one another address"
+        return "" if other.is_holder else _UNKNOWN_HOLDER
 
     def for_pod(self, down: DownNode = lambda _: None) -> str:
         """Return the text of the pod's event. It is readable in the pod's namespace, so it names no other tenant."""
@@ -89,8 +89,7 @@ class Duplicate:
         what = f"{self.address} of claim {usage.claim} on {where}"
 
         advice = "delete this pod to get another" if usage.pool else "use addressFrom to give each pod its own address"
-        if self.is_of_mac:
-            advice = ONE_MAC
+        advice = ONE_MAC if self.is_of_mac else self.advice_for_fixed or advice
         if self.spans_networks:
             advice = SEPARATE_RANGES
         elif node := failed_over_from([usage, other], down):
@@ -342,6 +341,13 @@ def problems(duplicates: Iterable[Duplicate], down: DownNode = lambda _: None) -
     return [*shown, replace(rest[0], message=f"{len(rest)} more addresses are used twice")]
 
 
+def _keep_holder(fixed: Sequence[Usage]) -> str:
+    """Return the advice for a duplicate in which these pods have the address as a fixed one."""
+    if kept := min((usage for usage in fixed if usage.is_holder or len(fixed) == 1), key=_holder, default=None):
+        return f"keep pod {kept.namespace}/{kept.pod}, whose fixed address it is, and give the other another address"
+    return _UNKNOWN_HOLDER
+
+
 def _problem(duplicates: Sequence[Duplicate], down: DownNode) -> Problem:
     """Describe the last of the duplicates of one address. Others may be on another wire."""
     last = duplicates[-1]
@@ -363,6 +369,8 @@ def _problem(duplicates: Sequence[Duplicate], down: DownNode) -> Problem:
         return Problem(reason=REASON, message=f"{message}, {unless_off(node)}", advice=node.advice)
     elif last.is_of_mac:
         return Problem(reason=REASON, message=message, advice=ONE_MAC)
+    elif fixed := [holder for holder in holders if isinstance(holder, Usage) and holder.reservation]:
+        advice = _keep_holder(fixed)
     elif "pool" in sources:
         advice = "delete the pod that has it from a pool, or change a static address"
     elif "static" in sources:

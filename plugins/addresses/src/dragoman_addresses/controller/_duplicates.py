@@ -80,11 +80,7 @@ class Duplicates:
                 seen |= {duplicate.usage: duplicate for duplicate in segment.conflicts.duplicates()}
         self._seen = seen
         self._search_macs()
-        seen = {
-            usage: duplicate
-            for usage, duplicate in (self._seen_macs | seen).items()
-            if not duplicate.is_left_by_failover(self._down_node)
-        }
+        seen = self._seen_macs | seen
         self._since = {usage: self._since.get(usage, now) for usage in seen}
 
         already_reported = self._confirmed

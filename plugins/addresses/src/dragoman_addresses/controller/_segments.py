@@ -15,10 +15,11 @@ import threading
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 
-from dragoman_addresses.claims import Usage
+from dragoman_addresses.claims import Usage, with_standings
 from dragoman_addresses.controller._conflicts import Conflicts
 from dragoman_addresses.controller._watches import BlockRecord, ClaimRecord, NodeRecord, PoolRecord, Watches
 from dragoman_addresses.controller._wiring import Wiring
+from dragoman_addresses.pool._reservations import FIXED, Reservation
 from dragoman_addresses.pool.blocks import SEGMENT
 from dragoman_addresses.spec import Pool
 from dragoman_kit.controllers import Index
@@ -64,6 +65,7 @@ class Segments:
 
     def __init__(self, watches: Watches) -> None:
         self._lock = threading.Lock()
+        self._find_reservation = watches.reservation_body
         self._followers: list[Changes] = []
         self._wiring = Wiring()
         self._pools: dict[str, Pool] = {}
@@ -82,6 +84,7 @@ class Segments:
         watches.subscribe(watches.blocks, self._blocks.update)
         watches.subscribe(watches.nodes, self._nodes.update)
         watches.subscribe(watches.pools, self._pool_changed)
+        watches.subscribe(watches.reservations, self._reservation_changed)
 
     def follow(self, notify: Callable[[], None]) -> Changes:
         """Collect the segments that change from now on, and call ``notify`` for each change."""
@@ -96,9 +99,9 @@ class Segments:
     def read(self, key: int) -> Iterator[Segment]:
         """Yield a segment. Changes of claims wait meanwhile, because its conflicts refer to the wiring."""
         with self._lock:
-            usages = [
-                usage for claim in self._claims.get(key) for usage in claim.usages if segment_of(usage.address) == key
-            ]
+            reported = (usage for claim in self._claims.get(key) for usage in claim.usages)
+            in_segment = (usage for usage in reported if segment_of(usage.address) == key)
+            usages = with_standings(in_segment, self._find_reservation)
             nodes = {
                 node.name: [address for address in node.addresses if segment_of(address) == key]
                 for node in self._nodes.get(key)
@@ -148,6 +151,11 @@ class Segments:
             if earlier != now:
                 claims = self._by_pool.get(name)
                 self._changed([usage.address for claim in claims for usage in claim.usages])
+
+    def _reservation_changed(self, _name: str, old: Reservation | None, new: Reservation | None) -> None:
+        """Mark the segments of a fixed address as changed, since its reservation decides which claims are displaced."""
+        fixed = (each for each in (old, new) if each and each.owner.kind == FIXED)
+        self._changed([address for reservation in fixed for address in reservation.addresses])
 
     def _changed(self, addresses: list[int]) -> None:
         for changes in self._followers:

@@ -141,6 +141,11 @@ class Watches:
         for informer in informers:
             self.subscribe(informer, lambda *_: changed())
 
+    def reservation_body(self, name: str) -> JsonObject | None:
+        """Return a cached AddressReservation object."""
+        reservation = self.reservations.get(name)
+        return reservation.body if reservation else None
+
     def concerned_by_items(self, pool: str, old: PoolRecord | None, new: PoolRecord | None) -> list[str]:
         """Return the names of the reservations of a pool's fixed addresses, if its items have changed."""
         old_items, new_items = (each.fixed if each else () for each in map(pool_of, (old, new)))

@@ -15,6 +15,7 @@ from dragoman_addresses.settings import ControllerSettings
 from dragoman_hookspecs import Context, Problem, RunController, hookimpl
 lazy from dragoman_addresses.controller._accounting import Accounting
 lazy from dragoman_addresses.controller._dead_nodes import DeadNodes
+lazy from dragoman_addresses.controller._displaced import DisplacedClaims
 lazy from dragoman_addresses.controller._duplicates import Duplicates
 lazy from dragoman_addresses.controller._failover.reconciler import Failovers
 lazy from dragoman_addresses.controller._fixed_uses import FixedUses
@@ -63,10 +64,16 @@ class AddressController:
         ipam_claims = IpamClaims(controllers.RepairLimiter(cluster), self._context, watches)
         entries = KeptEntries(cluster, self._context_of(KeptEntries), watches)
         failovers = Failovers(cluster, self._context, watches, pods)
+        displaced = DisplacedClaims(self._context_of(DisplacedClaims), watches)
 
         collectors = (accounting, duplicates, failovers, RoleCounts(watches))
         request.metrics(lambda: "".join(generate_latest(part).decode() for part in collectors))
-        queues: list[controllers.WorkQueue[Any]] = [*accounting.queues, *duplicates.queues, *restored.queues]
+        queues: list[controllers.WorkQueue[Any]] = [
+            *accounting.queues,
+            *duplicates.queues,
+            *restored.queues,
+            displaced.queue,
+        ]
         queues += (*reservations.queues, *dead_nodes.queues, *ipam_claims.queues, *entries.queues, stalled_events.queue)
         queues += (last_uses.queue, fixed_uses.queue, outside_pool.queue, failovers.queue, *missed_events.queues)
         with closing(accounting), closing(ipam_claims), closing(entries), closing(pods):

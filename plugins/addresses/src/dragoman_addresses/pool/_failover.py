@@ -12,8 +12,7 @@ import copy
 import msgspec
 
 from dragoman_addresses.pool._reservations import Reservation, random_mac
-
-ANNOTATION = "dragoman.dev/failover"
+from dragoman_kit.pools.holders import FAILOVER_ANNOTATION
 
 
 class Failover(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
@@ -31,7 +30,7 @@ class Failover(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
 
 def read(reservation: Reservation) -> Failover | None:
     """Return the record, unless it is missing or malformed."""
-    return reservation.record(ANNOTATION, Failover)
+    return reservation.record(FAILOVER_ANNOTATION, Failover)
 
 
 def fails_over(reservation: Reservation) -> bool:
@@ -54,7 +53,8 @@ def askers(reservation: Reservation) -> tuple[str, ...]:
 
 def recorded(reservation: Reservation, record: Failover | None) -> Reservation:
     """Return a copy with this record, or without any."""
-    return reservation.with_annotation(ANNOTATION, "" if record is None else msgspec.json.encode(record).decode())
+    text = "" if record is None else msgspec.json.encode(record).decode()
+    return reservation.with_annotation(FAILOVER_ANNOTATION, text)
 
 
 def successor(reservation: Reservation) -> str:

@@ -22,7 +22,7 @@ import msgspec
 
 from dragoman_addresses.pool.blocks import HOLDER_LABEL, NodeBlocks
 from dragoman_addresses.spec import API_VERSION
-from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, ObjectKind, api_path
+from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, api_path
 from dragoman_kit.commands.kinds import RESOURCE_CLAIMS, collection_paths
 from dragoman_kit.generated import annotated, annotation
 from dragoman_kit.json_access import objects_at
@@ -31,7 +31,6 @@ from dragoman_kit.pools import ipset
 
 KIND = "AddressReservation"
 RESERVATIONS = f"/apis/{API_VERSION}/addressreservations"
-ADDRESS_RESERVATIONS = ObjectKind(API_VERSION, KIND, "addressreservations")
 STATE_KEY = "reservation"
 """Key of the reservation's name in the state of a lease."""
 SPEC_KEY = "reservationSpec"

@@ -93,7 +93,7 @@ def _nodes(request: ExplainNetwork, survey: Survey, needs: Sequence[Need], writt
 def _pods(request: ExplainNetwork, name: str, pool: JsonObject) -> Iterator[Section]:
     if unknown := _unknown(request, "pods", kinds.RESOURCE_CLAIMS):
         yield unknown
-        yield from _fixed.sections(pool, devices=None)
+        yield from _fixed.sections(request.objects, pool, devices=None)
         return
     has_fixed = bool(object_at(pool, "spec").get("fixed"))
     pod_devices: list[_fixed.PodDevice] = []
@@ -120,7 +120,7 @@ def _pods(request: ExplainNetwork, name: str, pool: JsonObject) -> Iterator[Sect
     count = len({(row["namespace"], row["pod"]) for row in rows})
     summary = f"{count} with a link, and {len(waiting)} without" if waiting else str(count or "none")
     yield Section(key="pods", summary=summary, rows=sorted(rows, key=_BY_POD))
-    yield from _fixed.sections(pool, pod_devices)
+    yield from _fixed.sections(request.objects, pool, pod_devices)
     if waiting:
         yield _waiting(request, waiting)
 

@@ -37,7 +37,7 @@ from dragoman_kit.pools.fixed import MAX_FAILOVER_SECONDS
 
 UNMUTE_SECONDS = 15.0
 """The least time that a holder gets to probe, to unmute its link, and to report that."""
-UNREADY_SECONDS = 10.0
+UNREADY_SECONDS = 10
 """The wait for an unready holder without ``failoverSeconds``. It doubles each time the address returns to that pod."""
 WITHDRAWAL_SECONDS = 5.0
 """The time that standbys get to withdraw a report of silence, after the holder has unmuted its link again."""
