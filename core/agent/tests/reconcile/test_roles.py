@@ -290,6 +290,14 @@ async def test_a_link_without_a_role_hands_over(holder):
     assert await holder.run() == ["mute", "store standby", "shown standby"]
 
 
+async def test_a_link_that_was_muted_before_it_got_a_role_is_unconfirmed_after_a_restart(holder):
+    holder.provider.set(PERMANENT)
+    await holder.run()
+    holder.wire.muted.add(holder.pods[0][1].netns_path)
+    await holder.restart()
+    assert await holder.run() == [*MUTING_UNCONFIRMED, *UNMUTING, "store None", "shown None"]
+
+
 async def test_idle_standbys_share_one_timer_and_one_call(standby):
     timers = standby.clock.pending()
     for _ in range(5):

@@ -96,6 +96,13 @@ def marked_holder(world, cluster):
     return pod
 
 
+def test_a_holder_that_had_no_role_is_confirmed_if_its_agent_finds_it_muted(world):
+    create(world, item(50))
+    old = Pod(world, world.agent("a"), "old", "a", "aaa")
+    assert old.lease.assigned.role is None
+    until(lambda: old.wanted(UNCONFIRMED) is PERMANENT, "it is confirmed")
+
+
 def test_only_a_new_read_confirms_a_link_that_has_lost_its_carrier(world):
     cluster = Filtered(world.api)
     pod = marked_holder(world, cluster)

@@ -181,6 +181,9 @@ class Reconciler:
     def choose_role(self, request: ChooseRole) -> AddressRole | None:
         """Note the state of a link, and return the role that it should have as far as that is known."""
         assigned, known = request.lease.assigned, self._leases.get(request.lease.id)
+        if assigned and assigned.role and known and not known.is_followed:  # The agent has found its link muted.
+            self.record(known.id, assigned)
+            known = self._leases.get(known.id)
         if assigned is None or known is None or not known.is_followed:
             return None
         report = Report(assigned.role, request.link_works, request.pod_name, request.pod_uid)

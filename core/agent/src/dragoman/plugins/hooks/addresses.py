@@ -238,6 +238,11 @@ class AddressHooks:
         descriptor = calls.plugin.descriptor if calls else None
         return isinstance(descriptor, AddressProvider) and descriptor.reports_role_changes
 
+    def note_changed_role(self, lease_id: str) -> None:
+        """Have the provider asked for the role of a lease, which need not have one yet."""
+        self._changed_roles.add(lease_id)
+        self.roles_changed.set()
+
     def take_changed_roles(self) -> set[str]:
         """Return the IDs of the leases that providers have passed to ``role_changed`` since the last call."""
         changed, self._changed_roles = self._changed_roles, set()
@@ -245,12 +250,7 @@ class AddressHooks:
 
     def _role_changed(self, loop: asyncio.AbstractEventLoop, lease_id: str) -> None:
         """Note a provider's call, from any thread."""
-
-        def note() -> None:
-            self._changed_roles.add(lease_id)
-            self.roles_changed.set()
-
-        call_on_loop(loop, note)
+        call_on_loop(loop, partial(self.note_changed_role, lease_id))
 
     def _holder_changed(self, loop: asyncio.AbstractEventLoop, lease_id: str, holder: AddressHolder | None) -> None:
         """Note a provider's call, from any thread."""
@@ -281,7 +281,7 @@ class AddressHooks:
                 self._recovered[type_] = instance
                 for lease in leases:
                     if lease.assigned and lease.assigned.role:  # This plugin object has yet to see its link.
-                        request.role_changed(lease.id)
+                        self.note_changed_role(lease.id)
 
     def _providers(self) -> dict[str, PluginCalls]:
         return {

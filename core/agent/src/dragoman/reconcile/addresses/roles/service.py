@@ -27,7 +27,7 @@ _EVENT_PAUSE: Final = 0.02
 
 
 class AddressRoles:
-    """The links that have a role. A node without such a link does nothing."""
+    """The links that have a role. A node without such a link does nothing after its start."""
 
     def __init__(self, context: EngineContext, workers: Workers) -> None:
         self._context = context
@@ -43,6 +43,7 @@ class AddressRoles:
         self._executors = {}
         async with asyncio.TaskGroup() as group:
             group.create_task(self._save())
+            group.create_task(self._find_muted())
             checks: asyncio.Task[None] | None = None
             while True:
                 for key in self._find_links(providers.take_changed_roles()):
@@ -92,6 +93,17 @@ class AddressRoles:
                 self._executors[row.key].observe()
                 new.append(row.key)
         return new
+
+    async def _find_muted(self) -> None:
+        """Find the links without a role that the previous run has muted, before it could store a role for them."""
+        context = self._context
+        for row in context.ledger.allocations():
+            attachment = context.ledger.attached(row.key)
+            if row.role or not (attachment and _may_get_role(row)) or await role_steps.muting_obstacle(context, row):
+                continue
+            with suppress(DeviceError):  # Its pod has ended.
+                if await context.links.is_muted(attachment.netns, attachment.interface or row.interface):
+                    context.hooks.addresses.note_changed_role(self._lease_id(row))
 
     def _note_store(self) -> None:
         self._stored.set()
