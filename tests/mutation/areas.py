@@ -83,6 +83,27 @@ AREAS = {
         # change a delay, a message or the number of writes.
         survivors=52,
     ),
+    "failover": Area(
+        sources=(
+            *(f"dragoman/reconcile/addresses/roles/{name}.py" for name in ("state", "rules", "executor", "service")),
+            "dragoman/reconcile/taken_addresses.py",
+            "dragoman/reconcile/early_probes.py",
+            "dragoman_addresses/pool/_reservation_rules.py",
+            *(f"dragoman_addresses/controller/_failover/{name}.py" for name in ("rules", "facts")),
+            *(f"dragoman_kit/pod/{name}.py" for name in ("_holders", "_arp_schedule")),
+        ),
+        tests=(
+            *(
+                f"core/agent/tests/reconcile/test_{name}.py"
+                for name in ("role_rules", "roles", "taken_addresses", "early_probes")
+            ),
+            "plugins/addresses/tests/pool/test_reservation_rules.py",
+            "plugins/addresses/tests/test_failover_rules.py",
+            *(f"core/kit/tests/pod/test_{name}.py" for name in ("arp_schedule", "probe")),
+            "tests/failover",
+        ),
+        survivors=0,
+    ),
     "multus-rules": Area(
         sources=tuple(
             f"dragoman_multus/{name}.py"
