@@ -43,7 +43,7 @@ _KEEPALIVED = 'echo "$CONF" >/tmp/conf; exec /usr/sbin/keepalived --dont-fork --
 
 def recipe() -> tuple[Object, Object]:
     """Return the page's Network and Deployment, with these nodes' link and image, and a way to break the server."""
-    (text,) = re.findall(r"```yaml\n(.*?)```", _PAGE.read_text(), re.DOTALL)
+    text, _ = re.findall(r"```yaml\n(.*?)```", _PAGE.read_text(), re.DOTALL)
     network, deployment = yaml.safe_load_all(text.replace("eth1", LINK).replace("busybox:1.37", image.BUSYBOX))
     command = deployment["spec"]["template"]["spec"]["containers"][0]["command"]
     command[-1] = f"test -e {_BROKEN} && exit 1; {command[-1]}"
