@@ -170,7 +170,6 @@ def check_questions(lan):
         mac = json.loads(ip("link show switch", options=["-json"]))[0]["address"]
 
     def ask(address, to, seconds):
-        time.sleep(0.1)  # for the limit on ARP
         sent, _, answers = asker.ask({link: (address, to)}, seconds)
         assert sent == {link}
         return answers[link]

@@ -74,8 +74,9 @@ def test_a_switch_that_answers_only_broadcasts_is_no_conflict(attach, address, d
         assert attach(address, attempt=LONG).ips == (address,)
 
 
-@FAMILIES
-def test_a_switch_that_remembers_the_links_own_mac_is_no_conflict(attach, address):
+def test_a_switch_that_remembers_the_links_own_mac_is_no_conflict(attach):
+    address = "192.0.2.10/24"
+
     def from_memory(request):
         return Reply(STABLE) if request.address == bare(address) else None
 

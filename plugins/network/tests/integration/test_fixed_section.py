@@ -2,6 +2,7 @@
 
 import json
 
+import pytest
 from click.testing import CliRunner
 
 from dragoman.cli.main import main
@@ -20,11 +21,11 @@ def member(pod, host, role=None, **place):
     return body | {"spec": {"devices": {"requests": [{"name": "net", "exactly": {"deviceClassName": "lan"}}]}}}
 
 
-def section(*claims, **spec):
+def section(*claims, key="fixed", **spec):
     body = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "Network", "metadata": {"name": "lan"}, "spec": LAN | spec}
     objects = json.dumps([body, *translate(body, DRIVER).objects, *claims])
     result = CliRunner().invoke(main, ["explain", "dnet/lan", "-o", "json", "-f", "-"], objects)
-    return json.loads(result.stdout).get("fixed")
+    return json.loads(result.stdout).get(key)
 
 
 def test_one_table_has_the_holders_the_standbys_and_the_free_addresses():
@@ -54,3 +55,31 @@ def test_a_pod_that_a_failover_has_displaced_is_not_shown_as_active():
 def test_without_claims_the_holders_are_unknown_and_without_items_there_is_no_table():
     assert [row["pod"] for row in section(fixed=[DNS])["items"]] == ["unknown"]
     assert section() is None
+
+
+ROUTER = {"namespace": "infra", "podLabels": {"app": "router"}, "addresses": ["192.0.2.1"]}
+ROUTED = {"gateways": ["192.0.2.1"], "failoverSeconds": 3}
+OF_NODES = {"type": "bridge", "entry": {"gatewayAddresses": ["192.0.2.1/24"]}}
+
+
+@pytest.mark.parametrize(
+    ("spec", "start", "waits_for_the_node"),
+    [
+        (ROUTED, "192.0.2.1, so an address leaves a dead node after failoverSeconds", False),
+        (ROUTED | {"gateways": []}, "none, so an address leaves a dead node only once", True),
+        (ROUTED | OF_NODES, "none, because no fixed address has a gateway other than itself or its node", True),
+        (ROUTED | {"fixed": [ROUTER]}, "none, because no fixed address has a gateway other than itself", True),
+        (ROUTED | {"fixed": [DNS, ROUTER]}, "192.0.2.1, so", True),
+        (ROUTED | {"type": "ipvlan", "entry": {"mode": "l3"}}, "none, because a link in ipvlan's l3 modes", True),
+    ],
+)
+def test_the_witness_or_the_node_decides_when_an_address_leaves_a_dead_node(spec, start, waits_for_the_node):
+    summary = section(key="witness", **{"fixed": [DNS]} | spec)["summary"]
+    assert summary.startswith(start)
+    assert ("Kubernetes has marked the Node" in summary) is waits_for_the_node
+
+
+def test_a_standby_from_before_the_gateways_is_named_and_without_failover_no_witness_is():
+    standby = member("dns-a", 53, "standby", namespace="infra")
+    assert "recreate infra/dns-a" in section(standby, key="witness", fixed=[DNS], **ROUTED)["summary"]
+    assert section(key="witness", fixed=[DNS], gateways=["192.0.2.1"]) is None

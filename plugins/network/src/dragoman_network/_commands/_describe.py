@@ -23,18 +23,19 @@ from dragoman_kit.nodes import NodeState
 from dragoman_kit.offers import Need, usable_offers
 from dragoman_kit.reports import NodeReport
 from dragoman_kit.wording import some
-from dragoman_network._commands import _fixed
+from dragoman_network._commands import _fixed, _witness
 from dragoman_network._commands._in_force import translate_as_stored, versions_in_force
 from dragoman_network._state import _needs
 from dragoman_network._state._status import in_own_words
 from dragoman_network._state._stored import Stored, by_key
+from dragoman_network.spec import NetworkSpec
 from dragoman_network.translate import Translation
 
 _BY_POD: Final = itemgetter("namespace", "pod")
 
 
 def describe(request: ExplainNetwork) -> Iterator[Section]:
-    """Yield the sections ``nodes``, ``pods`` and ``free``, and where they apply ``waiting`` and ``fixed``."""
+    """Yield ``nodes``, ``pods`` and ``free``, and where they apply ``waiting``, ``fixed`` and ``witness``."""
     name = request.network["metadata"]["name"]
     stored = versions_in_force(request.objects, request.driver).get(name) or Stored(name, {})
     listed = request.objects.list(kinds.CONFIG_FRAGMENTS) or ()
@@ -52,7 +53,7 @@ def describe(request: ExplainNetwork) -> Iterator[Section]:
 
     survey = Survey(request.objects, request.driver)
     yield _nodes(request, survey, needs, written)
-    yield from _pods(request, name, stored.pool or {})
+    yield from _pods(request, name, stored.pool or {}, written.spec if written else None)
     yield _free(request, survey, needs, stored)
 
 
@@ -90,10 +91,11 @@ def _nodes(request: ExplainNetwork, survey: Survey, needs: Sequence[Need], writt
     return Section(key="nodes", summary=f"{len(parents)}/{len(rows)} offer it", rows=rows)
 
 
-def _pods(request: ExplainNetwork, name: str, pool: JsonObject) -> Iterator[Section]:
+def _pods(request: ExplainNetwork, name: str, pool: JsonObject, spec: NetworkSpec | None) -> Iterator[Section]:
     if unknown := _unknown(request, "pods", kinds.RESOURCE_CLAIMS):
         yield unknown
         yield from _fixed.sections(request.objects, pool, devices=None)
+        yield from _witness.sections(spec, pool, devices=())
         return
     has_fixed = bool(object_at(pool, "spec").get("fixed"))
     pod_devices: list[_fixed.PodDevice] = []
@@ -121,6 +123,7 @@ def _pods(request: ExplainNetwork, name: str, pool: JsonObject) -> Iterator[Sect
     summary = f"{count} with a link, and {len(waiting)} without" if waiting else str(count or "none")
     yield Section(key="pods", summary=summary, rows=sorted(rows, key=_BY_POD))
     yield from _fixed.sections(request.objects, pool, pod_devices)
+    yield from _witness.sections(spec, pool, pod_devices)
     if waiting:
         yield _waiting(request, waiting)
 
