@@ -104,6 +104,8 @@ class MemoryLinks:
         self.host_paths: set[str] = set()
         """The paths of ``namespaces`` that lead to the host's."""
         self.user_paths: set[str] = set()
+        self.without_carrier: set[tuple[str | None, str]] = set()
+        """Links by the path of their pod's namespace, or None for the host's, and their name."""
         self.taken_by_guests: set[str] = set()
         """The identities of such links."""
         self.auto = True
@@ -272,6 +274,10 @@ class MemoryLinks:
     async def forwards(self, netns: Netns, interface: str) -> bool:
         """Return False: these links carry no traffic."""
         return False
+
+    async def has_carrier(self, netns: Netns | None, interface: str) -> bool:
+        """Return whether the link is missing from ``without_carrier``."""
+        return (netns and netns.path, interface) not in self.without_carrier
 
     async def stop_forwarding(self, netns: Netns, interface: str) -> None:
         """Do nothing, for the same reason."""

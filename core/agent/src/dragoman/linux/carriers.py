@@ -7,7 +7,8 @@ A veth keeps its carrier when its bridge's uplink fails. So it counts as dead to
 import asyncio
 from collections.abc import Collection, Mapping, Sequence
 
-from dragoman_hookspecs import Record
+from dragoman_hookspecs import Netns, Record
+from dragoman_kit import netns
 from dragoman_kit.host import host_links
 from dragoman_kit.netlink import LinkInfo, Netlink, step
 from dragoman_kit.pod import LinkWatcher
@@ -61,6 +62,17 @@ class Carriers:
     def close(self) -> None:
         """Close the socket."""
         self._watcher.close()
+
+
+def has_carrier(namespace: Netns, interface: str) -> bool:
+    """Return whether a link has carrier; False if it is not there. Raises ``DeviceError``."""
+    with (
+        step(f"read the carrier of link {interface}"),
+        netns.opened(namespace) as handle,
+        Netlink.inside(handle) as netlink,
+    ):
+        link = netlink.link(interface)
+    return link is not None and _works(link)
 
 
 def _works(link: LinkInfo) -> bool:

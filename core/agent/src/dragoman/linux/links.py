@@ -16,7 +16,7 @@ from dragoman.aio.shared_reader import SharedReader
 from dragoman.aio.threads import DaemonThreads
 from dragoman.linux import forwarding
 from dragoman.linux.asking import HostAsker
-from dragoman.linux.carriers import Carriers
+from dragoman.linux.carriers import Carriers, has_carrier
 from dragoman.linux.held_namespaces import HeldNamespaces
 from dragoman.linux.link_events import Removed, watch_removed_links
 from dragoman.linux.topology import read_topology
@@ -248,6 +248,10 @@ class HostLinks:
     async def forwards(self, namespace: Netns, interface: str) -> bool:
         """Return whether a pod's link forwards IPv4 packets; False if it is not there. Raises ``DeviceError``."""
         return await self._run(forwarding.is_on, namespace, interface)
+
+    async def has_carrier(self, namespace: Netns | None, interface: str) -> bool:
+        """Return whether a link of a pod, or else of the host, has carrier. Raises ``DeviceError``."""
+        return await self._run(has_carrier, namespace or netns.own(), interface)
 
     async def stop_forwarding(self, namespace: Netns, interface: str) -> None:
         """Turn off IPv4 forwarding on a pod's link. Raises ``DeviceError``."""

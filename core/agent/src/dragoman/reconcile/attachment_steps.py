@@ -27,6 +27,7 @@ from dragoman.model.devices.host_links import as_prepared
 from dragoman.plugins.hooks import PluginMissing
 from dragoman.reconcile import (
     access,
+    carrier_wait,
     link_steps,
     pod_forwarding,
     returning,
@@ -93,6 +94,7 @@ async def attach(
     if router:
         await routers.close_cluster(context, row, attachment, router)
     await migration_targets.mute(context, row, attachment)
+    await carrier_wait.before_move(context, row, sandbox, probe.early)
     await tag_filters.before_move(context, row, attachment)
     await link_steps.run(context, "before_attach", row, attachment)
     await _finish_attach(context, row, attachment, probe)

@@ -237,6 +237,9 @@ class Links(Protocol):
     async def forwards(self, netns: Netns, interface: str, /) -> bool:
         """Return whether a pod's link forwards IPv4 packets."""
 
+    async def has_carrier(self, netns: Netns | None, interface: str, /) -> bool:
+        """Return whether a link of a pod, or else of the host, has carrier."""
+
     async def stop_forwarding(self, netns: Netns, interface: str, /) -> None:
         """Turn off IPv4 forwarding on a pod's link."""
 

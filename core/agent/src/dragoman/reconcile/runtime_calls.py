@@ -1,4 +1,4 @@
-"""Answers the container runtime early when the API server is slow.
+"""Answers the container runtime early when the API server or a link is slow.
 
 The runtime starts no other pod while the agent handles its call for a new sandbox. Plugins may report the pod to the
 API server before its containers start (the hook ``report_pod``). If that report is slow, the call is *released*: the
@@ -34,6 +34,11 @@ class RuntimeCalls:
             yield released
         finally:
             self._released.pop(sandbox.id, None)
+
+    def release(self, sandbox: Sandbox) -> None:
+        """Release the call, unless the runtime has its answer already."""
+        if released := self._released.get(sandbox.id):
+            released.set()
 
     async def release_if_slow(self, sandbox: Sandbox, blockers: ContainerBlockers) -> None:
         """Release the call if the pod's report exceeds ``REPORT_GRACE``, or at once if the previous one did."""

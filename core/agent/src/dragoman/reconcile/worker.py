@@ -22,7 +22,7 @@ from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import Claim
 from dragoman.model.claims.sandboxes import DeviceUse
 from dragoman.model.errors import ClaimInUse, Failure
-from dragoman.reconcile import access, allocation_steps, attachment_steps, describe, link_steps
+from dragoman.reconcile import access, allocation_steps, attachment_steps, carrier_wait, describe, link_steps
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Action, ClaimState, Goal, Presence, Step, next_step
 from dragoman.reconcile.observe import Observer
@@ -236,6 +236,7 @@ class Worker:
         """Let the device's containers start, once nothing else holds the pod back."""
         context = self._context
         assert attachment is not None
+        await carrier_wait.wait(context, attachment)
         # Plugins may have to report the pod first. If that is slow, answer the runtime's call without waiting for it.
         await context.runtime_calls.release_if_slow(attachment.sandbox, context.agent.pod_reports.container_blockers)
         if blockers := await context.agent.pod_reports.container_blockers(attachment.sandbox, REPORT_TIMEOUT):

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from dragoman.model.allocations.admitted_pods import AccessCache
-from dragoman.model.allocations.records import AllocationRow
+from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.claims.sandboxes import Sandbox
 
 
@@ -31,6 +31,9 @@ class RunningSandbox:
     has_unknown_claims: bool = False
     """Its pod has yet to be looked up, or the API server has not shown it."""
     access_cache: AccessCache = field(default_factory=AccessCache)
+    awaited_carriers: set[AllocationKey] = field(default_factory=set)
+    """The links whose carrier its containers wait for. See ``reconcile.carrier_wait``."""
+    carrier_deadline: float | None = None
 
 
 class SandboxTable:
