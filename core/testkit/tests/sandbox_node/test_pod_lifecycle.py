@@ -66,6 +66,14 @@ async def test_a_pod_is_ready_while_all_its_containers_run(node):
     assert status(node)["conditions"][1]["message"] == "containers with unready status: [proxy]"
 
 
+async def test_a_pod_with_a_readiness_gate_starts_unready(node):
+    pod = objects.pod("web")
+    pod["spec"]["readinessGates"] = [{"conditionType": "example.com/registered"}]
+    node.api.create(pod)
+    await node.until(lambda: status(node).get("phase") == "Running", "the pod runs")
+    assert readiness(node) == ["False"]
+
+
 async def test_sigterm_ends_a_container_with_its_children(node):
     container = await start(node, "trap 'exit 7' TERM; sleep infinity & echo $!; wait")
     command_line = Path(f"/proc/{int(container.output())}/cmdline")

@@ -1,27 +1,30 @@
-"""A Network with one fixed address, its cables, and a Deployment whose pods reply with their names."""
+"""A Network with one fixed address, and its pods, which reply with their names."""
 
 import asyncio
 import contextlib
 import itertools
+import signal
 import socket
 from dataclasses import dataclass
-from pathlib import Path
 
+from dragoman_addresses.pool import _failover
 from dragoman_addresses.pool._reservations import Reservation
 from dragoman_addresses.spec import StoredPool
 from dragoman_kit import netns
-from dragoman_kit.annotations import PoolAnnotations
-from dragoman_kit.claims import StatusData
+from dragoman_kit.claims import HolderReport, StatusData
 from dragoman_kit.pools import ipset
 from dragoman_testkit import objects
 from dragoman_testkit.waiting import eventually
-from tests.e2e.network_histories.moves.site import Node
+from tests.e2e.network_histories.moves.lan import Lan
+from tests.e2e.network_histories.moves.site import CLIENT, Node
 from tests.e2e.setups.networks import LIMIT, network
 from tests.support.iproute import ip
 
-PORT = 53
+PORT, _DISCARD_PORT = 53, 9
 TIMEOUT = 300
 """Seconds for one change, while all other histories make theirs."""
+_FOREVER = 36_000
+"""The seconds of each pod's ``preStop`` sleep and grace period. It ends when its history says so."""
 
 
 @dataclass(eq=False)
@@ -29,7 +32,11 @@ class Pod:
     name: str
     uid: str
     node: Node
+    revision: int
+    is_broken: bool
+    """Whether it never becomes ready."""
     is_ready: bool = False
+    is_terminating: bool = False
     mac: str = ""
     server: socket.socket | None = None
 
@@ -43,31 +50,16 @@ class Service:
         self.pods = []
         self.has_failover = False
         self.has_item = True
-        self.unplugged = set()
-        """The nodes whose cable is out."""
         self.failed = set()
-        """The pods that have been unready, deleted or without a cable since the checker last cleared this."""
+        """The pods that may lose the address, because of what has happened since the checker last cleared this."""
+        self.isolated = set()
+        """The pods that the switch has cut off since the checker last cleared this."""
         self._api = site.api
         self._subnet = f"10.{seed % 96}.0"
-        self.address = f"{self._subnet}.53"
+        self._has_seconds_in_item = seed % 5 < 2
         self._numbers = itertools.count()
-        self._revision = 0
-
-        with site.machine.entered():
-            ip(
-                f"link add {self.name} up type bridge",
-                f"address add {self._subnet}.1/24 dev {self.name}",
-                # So each question reaches every pod.
-                f"neighbour add {self.address} lladdr ff:ff:ff:ff:ff:ff dev {self.name}",
-                *(
-                    f"link add {self._port(node)} up master {self.name} type veth "
-                    f"peer name {self.name} netns {node.namespace.netns.path}"
-                    for node in site.nodes
-                ),
-            )
-        for node in site.nodes:
-            with node.namespace.entered():
-                ip(f"link set {self.name} up")
+        self.lan = Lan(site, self.name, self._subnet)
+        self.address = self.lan.address
 
     def write_network(self, *, has_failover, has_item=True):
         """Without ``has_item``, the Network fixes another address for the pods."""
@@ -75,7 +67,10 @@ class Service:
         address = self.address if has_item else f"{self._subnet}.54"
         item = {"namespace": "default", "podLabels": {"app": self.name}, "addresses": [address]}
         spec = {"type": "macvlan", "parent": self.name, "ranges": [f"{self._subnet}.0/24"], "fixed": [item]}
-        body = network(self.name, **spec, **({"failoverSeconds": 1} if has_failover else {}))
+        spec |= {"gateways": [self.lan.gateway], "routes": [{"destination": f"{CLIENT}/32"}]}
+        if has_failover:
+            (item if self._has_seconds_in_item else spec)["failoverSeconds"] = 1
+        body = network(self.name, **spec)
         if stored := self._api.list("networks", field_selector=f"metadata.name={self.name}"):
             self._api.update(stored[0] | {"spec": body["spec"]})
         else:
@@ -86,55 +81,85 @@ class Service:
         self.write_network(has_failover=has_failover, has_item=has_item)
 
         def is_applied():
-            body = self._api.stored_object("addresspools", self.name)
-            is_fixed = ipset.number(self.address) in StoredPool.of(body).pool.fixed_addresses
-            return (bool(PoolAnnotations(body).record.failover_seconds), is_fixed) == (has_failover, has_item)
+            pool = StoredPool.of(self._api.stored_object("addresspools", self.name)).pool
+            is_fixed = ipset.number(self.address) in pool.fixed_addresses
+            return (pool.fixed[0].fails_over, is_fixed) == (has_failover, has_item)
 
         await eventually(is_applied, "the edit applies", TIMEOUT, pause=0.2)
 
-    def set_cable(self, node, *, is_in):
-        if is_in:
-            self.unplugged.discard(node)
-        else:
-            self.unplugged.add(node)
-            self.failed.update(pod for pod in self.pods if pod.node is node)
-        with self.site.machine.entered():
-            ip(f"link set {self._port(node)} {'up' if is_in else 'down'}")
+    def note_failures(self):
+        """Add the pods that are failing now to ``failed``."""
+        for pod in self.pods:
+            is_lost = pod.is_terminating or not (self.lan.reaches(pod.node) and pod.node.is_ready)
+            if not pod.is_ready or (self.has_failover and is_lost):
+                self.failed.add(pod)
+
+    def block(self, node):
+        """Have the switch forward nothing for a node."""
+        self.lan.set_forwarding(node, works=False)
+        self.isolated.update(self._pods_on(node))
+        self.note_failures()
+
+    def unblock(self, node):
+        """Let it forward again. The node's unmuted pods then ask for the router, and so enter its cache."""
+        self.lan.set_forwarding(node, works=True)
+        for pod in self._pods_on(node):
+            with _entered(pod):
+                ip("neighbour flush all")
+            with contextlib.suppress(OSError):
+                pod.server.sendto(b"", (self.lan.gateway, _DISCARD_PORT))
+
+    def stop_pods_on(self, node):
+        """Close their servers before a power cut. A socket would keep its pod's link alive."""
+        for pod in self._pods_on(node):
+            _stop_serving(pod)
+            self.failed.add(pod)
+            pod.is_ready = False
 
     def set_ready(self, pod, *, is_ready):
-        pod.is_ready = is_ready
-        if not is_ready:
-            self.failed.add(pod)
+        pod.is_ready = is_ready and not pod.is_broken
+        self.note_failures()
         body = self._api.get("pods", pod.name, "default")
-        body["status"]["conditions"] = [{"type": "Ready", "status": str(is_ready)}]
+        body["status"]["conditions"] = [{"type": "Ready", "status": str(pod.is_ready)}]
         self._api.update_status(body)
 
-    def change_template(self):
-        self._revision += 1
-
-    async def start_pod(self, node):
-        """Start a pod of the present ReplicaSet, and wait until it is ready."""
-        template_hash = f"r{self._revision}"
+    async def create_pod(self, node, revision, *, is_broken):
+        """Create a pod of a ReplicaSet, and return it once it is bound to the node."""
+        template_hash = f"r{revision}"
         replica_set = f"{self.name}-{template_hash}"
         body = objects.pod(f"{replica_set}-{next(self._numbers)}{node.name}")
         owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": replica_set, "uid": replica_set}
         body["metadata"]["labels"] = {"app": self.name, "pod-template-hash": template_hash}
         body["metadata"]["ownerReferences"] = [owner]
-        body["spec"]["containers"][0]["resources"] = {"limits": {LIMIT + self.name: 1}}
+        # With the gate, only ``set_ready`` makes it ready.
+        body["spec"] |= {"terminationGracePeriodSeconds": _FOREVER, "readinessGates": [{"conditionType": "Probed"}]}
+        body["spec"]["containers"][0] |= {
+            "resources": {"limits": {LIMIT + self.name: 1}},
+            "lifecycle": {"preStop": {"sleep": {"seconds": _FOREVER}}},
+        }
         metadata = await eventually(lambda: self._place(body, node), "a pod is placed", TIMEOUT, pause=0.5)
-        pod = Pod(metadata["name"], metadata["uid"], node)
-        self.pods.append(pod)
+        self.pods.append(pod := Pod(metadata["name"], metadata["uid"], node, revision, is_broken))
+        self.note_failures()
+        return pod
 
-        await eventually(lambda: node.harness.phase(pod.name) == "Running", f"{pod.name} runs", TIMEOUT, pause=0.2)
+    def is_running(self, pod):
+        return pod.node.harness.phase(pod.name) == "Running"
+
+    def serve(self, pod):
+        """Start the server of a running pod."""
         pod.mac = self.mac_of(pod)
-        _serve(pod)
-        # A pod that took a free address was an unready holder until now.
-        self.failed.add(pod)
-        self.set_ready(pod, is_ready=True)
+        _serve(pod, self.lan.broadcast)
 
-    async def delete_pod(self, pod):
-        self.failed.add(pod)
+    def terminate(self, pod):
+        """Delete a pod, which runs on until ``end``."""
+        pod.is_terminating = True
+        self.note_failures()
         pod.node.harness.delete_pod(pod.name)
+
+    async def end(self, pod):
+        self.failed.add(pod)
+        with contextlib.suppress(LookupError):  # It has never run.
+            pod.node.harness.node.pods.container(pod.name).send(signal.SIGKILL)
 
         def is_gone():
             return not self._api.stored("pods", "default", f"metadata.name={pod.name}")
@@ -161,6 +186,18 @@ class Service:
         uids = [holder.pod_uid for holder in reservation.holders] if reservation else []
         return next((pod for pod in self.pods if pod.uid in uids), None)
 
+    def is_holder_heard(self):
+        """Return whether the holder is unmuted, and a standby reports its answers if any could fail over to that."""
+        holder, reservation = self.holder(), self.reservation()
+        if holder is None or self.status(holder).is_muted or _failover.successor(reservation):
+            return False
+        ready = [pod for pod in self.pods if pod.is_ready]
+        if ready and holder not in ready:
+            return False
+        askers = [pod for pod in ready if self.has_failover and pod.node is not holder.node]
+        heard = HolderReport(nonce=reservation.body["spec"]["nonce"], answers=True)
+        return not askers or any(self.status(pod).holder_report == heard for pod in askers)
+
     def status(self, pod):
         """Return what the agent reports about a pod's link."""
         for claim in self._api.stored("resourceclaims"):
@@ -179,15 +216,22 @@ class Service:
         self._api.delete("pods", pod["metadata"]["name"], "default")
         return None
 
-    def _port(self, node):
-        return f"{self.name}-{node.name}"
+    def _pods_on(self, node):
+        return [pod for pod in self.pods if pod.node is node]
 
 
-def _serve(pod):
+@contextlib.contextmanager
+def _entered(pod):
+    with netns.opened(str(pod.node.harness.node.pods.netns(pod.name))) as handle, netns.entered(handle):
+        yield
+
+
+def _serve(pod, broadcast):
     """Run the pod's server in this process, which is cheaper than a program in its container."""
-    namespace = Path(pod.node.harness.node.pods.netns(pod.name))
-    with netns.opened(str(namespace)) as handle, netns.entered(handle):
+    namespace = pod.node.harness.node.pods.netns(pod.name)
+    with _entered(pod):
         server = pod.server = socket.socket(socket.AF_INET, socket.SOCK_DGRAM | socket.SOCK_NONBLOCK)
+    server.setsockopt(socket.SOL_SOCKET, socket.SO_BROADCAST, 1)
     server.bind(("", PORT))
 
     def reply():
@@ -195,8 +239,9 @@ def _serve(pod):
             _stop_serving(pod)
             return
         with contextlib.suppress(OSError):  # The link has been muted or removed since the question came.
-            question, client = server.recvfrom(100)
-            server.sendto(question + b" " + pod.name.encode(), client)
+            question, (sender, port) = server.recvfrom(100)
+            # An ARP request for the observer would correct the router's cache, and so hide a missing announcement.
+            server.sendto(question + b" " + pod.name.encode(), (sender if sender == CLIENT else broadcast, port))
 
     asyncio.get_running_loop().add_reader(server, reply)
 

@@ -1,15 +1,19 @@
-"""Two nodes with a network namespace each, a controller, a machine on their LAN, and the faults of all of them."""
+"""Two nodes with a network namespace each, a controller, a switch, a router and a client, and their faults."""
 
 import asyncio
 import contextlib
 import socket
+from pathlib import Path
 from urllib.parse import urlsplit
 
 from dragoman_testkit import netns
 from tests.e2e.network_histories.moves import kills
+from tests.e2e.setups.boots import new_boot
 from tests.support import forks
 from tests.support.iproute import ip
 
+CLIENT = "198.51.100.2"
+"""The address of the client behind the router."""
 _DOWN_SECONDS = 0.5
 """For how long a killed program stays away, so that the checker sees what it has left."""
 _OUTAGE_SECONDS = 3.0
@@ -63,6 +67,8 @@ class Node(Program):
         self.loses_ledger = False
         """Whether each kill also deletes the ledger."""
         self._is_cut_off = False
+        self._power = asyncio.Event()
+        self._power.set()
         self._relayed = set()
         harness.agent.prelude = kills.PRELUDE
         harness.agent.environ |= self._environ | {kills.NETNS: namespace.netns.path}
@@ -79,13 +85,40 @@ class Node(Program):
             relay.close()
             self._close_connections()
 
+    async def raise_sandbox_errors(self):
+        """An error in the sandbox stops all its pods. Unless it is raised, it looks like a pod that hangs."""
+        while await self._power.wait():
+            async with asyncio.TaskGroup() as tasks:
+                tasks.create_task(self.harness.node.run())  # A power cut cancels this.
+
+    @property
+    def has_power(self):
+        return self._power.is_set()
+
+    @property
+    def reaches_api_server(self):
+        return self.has_power and not self._is_cut_off
+
+    @contextlib.asynccontextmanager
+    async def powered_off(self):
+        """Cut the power. Its Node stays ready, as it does for most of a minute in a cluster."""
+        self._power.clear()
+        async with self.harness.node.powered_off():
+            yield
+        new_boot(self.harness)
+        self._power.set()
+
+    def set_api_access(self, *, works):
+        self._is_cut_off = not works
+        if not works:
+            self._close_connections()
+
     async def cut_off(self):
         """Cut the node off from the API server for a while. Its pods and their LAN work on."""
-        self._is_cut_off = True
-        self._close_connections()
+        self.set_api_access(works=False)
         self._set_ready("Unknown")
         await asyncio.sleep(_OUTAGE_SECONDS)
-        self._is_cut_off = False
+        self.set_api_access(works=True)
         self._set_ready("True")
 
     def _set_ready(self, status):
@@ -94,6 +127,7 @@ class Node(Program):
         self.harness.api.update_status(body | {"status": {"conditions": [{"type": "Ready", "status": status}]}})
 
     async def _start(self):
+        await self._power.wait()
         await self.harness.agent.launch()
 
     async def _wait(self):
@@ -158,10 +192,17 @@ class Site:
 
     def __init__(self, harnesses, stack):
         self.api = harnesses[0].api
-        self.machine = stack.enter_context(netns.pod())
+        self.switch, self.router, self.client = (stack.enter_context(netns.pod()) for _ in range(3))
         self.nodes = [Node(harness, stack.enter_context(netns.pod())) for harness in harnesses]
         self.controller = Controller(harnesses[0])
         self.programs = [*self.nodes, self.controller]
+
+        with self.router.entered():
+            ip(f"link add client up type veth peer name eth0 netns {self.client.netns.path}")
+            ip("address add 198.51.100.1/24 dev client")
+            Path("/proc/sys/net/ipv4/ip_forward").write_text("1")
+        with self.client.entered():
+            ip("link set eth0 up", f"address add {CLIENT}/24 dev eth0", "route add default via 198.51.100.1")
 
     async def stop_api_server(self):
         await self.api.stop(for_now=True)

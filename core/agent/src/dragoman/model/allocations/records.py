@@ -100,7 +100,7 @@ class AllocationRow:
     device_class: str = ""
     """The name of the request's DeviceClass. It is "" in rows that release 0.1.1 or an earlier one has written."""
     allocated_network: AllocatedNetwork | None = None
-    """The Network as it was found at prepare. Read ``network``: release 0.1.9 drops this field when it writes a row."""
+    """The Network as it was found at prepare. Read ``network``: the rows of release 0.1.9 lack this field."""
     safeguards: Safeguards | None = None
     """What ``safeguards_of`` has returned for a link, in the release that prepared it."""
     conflicts: Mapping[str, str] = field(default_factory=dict)

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 
 from dragoman.model.claims.claim import ClaimRef
 from dragoman_hookspecs import JsonObject
-from dragoman_kit.json_access import object_at, objects_at
+from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.timestamps import format_time
 from dragoman_testkit.sandbox.apiserver import ApiServer, StatusError
 from dragoman_testkit.sandbox.kubelet import ContainerSpec, PodSpec
@@ -116,18 +116,22 @@ class PodStatusWriter:
         self._events[metadata["uid"], reason, message] = event["metadata"]["name"]
 
     def _with_readiness(self, pod: JsonObject) -> list[JsonObject]:
-        """Return the pod's conditions, where ``Ready`` says whether all its containers run.
+        """Return the pod's conditions, where ``Ready`` says whether all its containers run and its gates are open.
 
         Only a container's start and end write this, so a test can play a readiness probe in between.
         """
         current = self._read(pod)
         running = {each["name"] for each in objects_at(current, "status", "containerStatuses") if each.get("ready")}
+        by_type = {each["type"]: each for each in objects_at(current, "status", "conditions")}
+        gates = [text_at(gate, "conditionType") for gate in objects_at(pod, "spec", "readinessGates")]
+
         ready: JsonObject = {"type": "Ready", "status": "True", "lastTransitionTime": format_time(time.time())}
         if unready := [each["name"] for each in pod["spec"]["containers"] if each["name"] not in running]:
             message = f"containers with unready status: [{' '.join(unready)}]"
             ready |= {"status": "False", "reason": "ContainersNotReady", "message": message}
+        elif any(by_type.get(gate, {}).get("status") != "True" for gate in gates):
+            ready |= {"status": "False", "reason": "ReadinessGatesNotReady"}
 
-        by_type = {each["type"]: each for each in objects_at(current, "status", "conditions")}
         before = by_type.get("Ready", {})
         if before.get("status") == ready["status"] and "lastTransitionTime" in before:
             ready["lastTransitionTime"] = before["lastTransitionTime"]
