@@ -6,6 +6,7 @@ from contextlib import asynccontextmanager
 
 import pytest
 
+from dragoman_addresses.pool import _failover
 from dragoman_testkit import netns
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests.compat.commits import LAST
@@ -118,3 +119,19 @@ async def test_a_holder_that_one_release_has_muted_answers_again_under_the_other
             await hand_over(lan, second)
             lan.on_machine("link set eth0 up", "address replace 2001:db8::1/64 dev eth0 nodad")
             await assert_unmuted(lan, "one")
+
+
+@pytest.mark.extended
+@each_release(LAST)
+async def test_under_the_released_agent_an_unready_holder_gives_way_without_failover_seconds(released_python, release):
+    async with lan_with_agent(released_python) as lan, controller(lan.harness, TODAY):
+        await lan.start("broken", revision="a")
+        await lan.start("healthy", revision="b")
+
+        lan.set_ready("broken", ready=False)
+
+        await assert_unmuted(lan, "healthy")
+        await lan.has_roles(broken="standby")
+        await lan.harness.until(lambda: _failover.read(lan.reservation()) is None, "the mark for the move is gone")
+        await lan.remove("healthy")
+        await assert_unmuted(lan, "broken")
