@@ -11,9 +11,11 @@ from dragoman_addresses.controller._link_roles import FixedLink
 from dragoman_addresses.controller._namespace_pods import PodRecord
 from dragoman_addresses.pool import _failover
 from dragoman_addresses.pool._reservations import FIXED, Holder, Owner, new_reservation
+from dragoman_addresses.spec import StoredPool
 from dragoman_kit.claims import HolderReport
 from dragoman_kit.nodes import NodeState
 from dragoman_kit.pools.holders import FAILOVER_ANNOTATION
+from tests.objects.addresses import address_pool
 
 READY = PodRecord(uid="p", is_ready=True)
 UNREADY = PodRecord(uid="p")
@@ -367,3 +369,16 @@ def test_nothing_is_written_while_a_holder_is_being_prepared():
     service.wait(60)
 
     assert service.writes == 0
+
+
+@pytest.mark.parametrize(
+    ("links", "seconds"),
+    [([LINK], 0), ([replace(MUTED, is_standby=True)], 3), ([LINK, replace(LINK, node="dead")], 3)],
+    ids=["a holder alone", "a standby", "a displaced holder that may return"],
+)
+def test_an_address_whose_item_is_gone_fails_over_while_another_pod_has_it(links, seconds):
+    pool = StoredPool.of(address_pool("lan", {"cidr": "192.0.2.0/24"})).pool
+    reservation = new_reservation("r", "lan", "shop", Owner(kind=FIXED, name="192.0.2.53"), device="")
+    marked = _failover.recorded(reservation, _failover.Failover(seconds=3))
+
+    assert rules.failover_seconds(marked, pool, links) == seconds

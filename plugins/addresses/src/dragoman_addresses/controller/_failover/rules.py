@@ -71,15 +71,17 @@ class Decision(NamedTuple):
     """When a wait ends, so that the next pass may decide otherwise although nothing has changed."""
 
 
-def failover_seconds(reservation: Reservation, pool: Pool | None, links: Iterable[FixedLink]) -> int:
+def failover_seconds(reservation: Reservation, pool: Pool | None, links: Sequence[FixedLink]) -> int:
     """Return the ``failoverSeconds`` of a reservation, or 0 if it does not fail over."""
     if pool is None or any(holder.instance for holder in reservation.holders):
         return 0
     item = _fixed.item_for(reservation, pool)
     # Running standbys outlast an edit of their item.
-    if any(link.is_standby for link in links):
-        return item.failover_seconds if item else _failover.seconds(reservation)
-    return item.failover_seconds if item and item.allows_standby else 0
+    has_standby = any(link.is_standby for link in links)
+    if item is None:
+        # Only the mark has the seconds now. A displaced holder needs them when it returns as a standby.
+        return _failover.seconds(reservation) if has_standby or len(links) > 1 else 0
+    return item.failover_seconds if has_standby or item.allows_standby else 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
