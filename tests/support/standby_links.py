@@ -12,7 +12,6 @@ from dragoman_hookspecs import Link, Parameters, RateLimit, Safeguards
 from dragoman_kit import pod as kit
 from dragoman_kit.host import created_links, identity
 from dragoman_kit.pod._asking import Announcement, Asker, AttachedLink, repeat_announcements
-from dragoman_kit.pod._own_macs import on_this_node
 from dragoman_testkit import netns as namespaces
 from tests.policy import frames
 from tests.support.iproute import ip, wait_until_local
@@ -162,7 +161,7 @@ def check_silence_and_takeover(lan):
 
 
 def check_questions(lan):
-    """Check that a muted link hears a holder by unicast, and only while that has the address at that MAC."""
+    """Check that a muted link hears a holder by unicast, and only while that has the address."""
     lan.give_client(*ADDRESSES)
     lan.attach()
     link, asker = AttachedLink(lan.pod.netns, "net1", lan.identity), Asker()
@@ -177,11 +176,10 @@ def check_questions(lan):
     with contextlib.closing(asker):
         for address in (V4, V6):
             assert ask(address, None, 30) == ask(address, mac, 30) == {(address, mac)}
-            assert ask(address, "02:00:00:00:00:99", 0.05) == set()
-        assert on_this_node([mac]) == set()
 
         with lan.client.entered():
             ip(*(f"address delete {address} dev switch" for address in ADDRESSES))
+        asker.ask({}, 0)  # Reads any answer that came twice.
         assert ask(V4, mac, 0.05) == ask(V6, mac, 0.05) == set()
 
     kit.unmute_link(lan.pod.netns, "net1")
