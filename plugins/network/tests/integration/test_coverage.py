@@ -82,7 +82,7 @@ async def test_an_unreachable_node_is_not_counted_and_the_network_stays_ready(wo
 
         set_ready(world, "a", "Unknown")
         await world.until(lambda: status(world)["nodesShown"] == "0/1")
-        assert world.ready() == ready
+        assert (world.ready(), metrics(world)[0]) == (ready, 0)
 
         set_ready(world, "a", "True")
         await world.until(lambda: status(world)["nodesShown"] == "1/1")

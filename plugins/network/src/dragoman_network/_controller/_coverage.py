@@ -79,9 +79,9 @@ class Coverage:
             usable = sum(diagnosis.usable for diagnosis in diagnoses)
             total = usable + len(out) + len(ungrouped)
             lost = self._lost(network.name, out)
-            self._tallies[network.name] = _Tally(usable, total, selected, out, lost)
             # A node that is down still has its slices. Only the count leaves it out, so readiness does not flap.
             shown = usable - len((self._down & selected) - out)
+            self._tallies[network.name] = _Tally(shown, total, selected, out, lost)
 
         counts: dict[str, object] = {"nodes": shown, "selectedNodes": total, "nodesShown": f"{shown}/{total}"}
         if lost:
