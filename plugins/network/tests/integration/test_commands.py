@@ -214,6 +214,15 @@ async def test_a_diff_names_the_pods_whose_namespace_is_no_longer_selected(clust
     assert "could not get them again: default/web" in output
 
 
+async def test_a_diff_names_the_address_that_stops_failing_over_when_the_field_moves_into_an_item(cluster):
+    dns, hub = {"namespace": "a", "addresses": ["192.0.2.53"]}, {"namespace": "b", "addresses": ["192.0.2.80"]}
+    run = cluster(*served(network(fixed=[dns, hub], failoverSeconds=3)))
+    _, output = await run("config diff -", network(fixed=[dns | {"failoverSeconds": 3}, hub]))
+    assert "the fixed address 192.0.2.80 of network lan no longer fails over" in output
+    assert "the fixed address 192.0.2.53" not in output
+    assert "changes for new pods" not in output
+
+
 async def test_a_diff_of_failover_seconds_alone_concerns_running_pods(cluster):
     fixed = [{"namespace": "default", "addresses": ["192.0.2.53"]}]
     run = cluster(*served(network(fixed=fixed)))
