@@ -11,9 +11,9 @@ from collections import defaultdict
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from tests.cluster.fleet.lan_service import LINK
 from tests.cluster.harness.machines.machine import Machine
 
-LINK = "uplink0"
 PORT = 8080
 INTERVAL = 0.05
 """Seconds between requests."""

@@ -1,17 +1,18 @@
 """The recipe's Deployment, and a copy whose address keepalived moves."""
 
 import abc
+import json
 import re
+from typing import NamedTuple
 
-import yaml
-
-from tests.bench.failover.client import LINK, PORT, Client
+from dragoman_kit.pools.holders import FAILOVER_ANNOTATION
+from tests.bench.failover.client import PORT, Client
 from tests.cluster.daemonset.release import is_ready
-from tests.cluster.harness.api import Object
+from tests.cluster.fleet.lan_service import has_role, hears_holder, recipe
+from tests.cluster.harness.api import ApiError, Object
 from tests.cluster.harness.case import Case
-from tests.cluster.harness.programs import agent_image, image, keepalived
+from tests.cluster.harness.programs.debian_images import KEEPALIVED
 
-_PAGE = agent_image.WORKSPACE / "docs/workloads/lan-service.md"
 _BROKEN = "/dev/shm/broken"
 """A file that makes the server exit at its start. It outlives a container, and ends with the pod."""
 _VIRTUAL_ADDRESS = "192.168.1.51"
@@ -41,25 +42,31 @@ vrrp_instance hub {{
 _KEEPALIVED = 'echo "$CONF" >/tmp/conf; exec /usr/sbin/keepalived --dont-fork --log-console --vrrp --use-file /tmp/conf'
 
 
-def recipe() -> tuple[Object, Object]:
-    """Return the page's Network and Deployment, with these nodes' link and image, and a way to break the server."""
-    text, _ = re.findall(r"```yaml\n(.*?)```", _PAGE.read_text(), re.DOTALL)
-    network, deployment = yaml.safe_load_all(text.replace("eth1", LINK).replace("busybox:1.37", image.BUSYBOX))
+def _breakable_deployment() -> Object:
+    deployment = recipe().deployment
     command = deployment["spec"]["template"]["spec"]["containers"][0]["command"]
     command[-1] = f"test -e {_BROKEN} && exit 1; {command[-1]}"
-    return network, deployment
+    return deployment
+
+
+class Holder(NamedTuple):
+    pod: str
+    nonce: str
+    """Changes with each takeover, so it also shows a move there and back."""
 
 
 class Service(abc.ABC):
     """A Deployment of two replicas, and the client that asks for its address."""
 
-    title: str
+    mechanism: str
 
     def __init__(self, case: Case, deployment: Object, address: str) -> None:
         self.case = case
         self.deployment = deployment
         self.name = deployment["metadata"]["name"]
         self.client = Client(address)
+        self.title = self.mechanism
+        """The heading of its column."""
 
     @abc.abstractmethod
     def has_standby(self, pods: list[Object]) -> bool:
@@ -98,28 +105,44 @@ class Service(abc.ABC):
 
 
 class FixedAddress(Service):
-    title = "Dragoman"
+    mechanism = "Dragoman"
 
     def __init__(self, case: Case) -> None:
-        network, deployment = recipe()
-        super().__init__(case, deployment, network["spec"]["fixed"][0]["addresses"][0])
+        self._network = recipe().network
+        (self._item,) = self._network["spec"]["fixed"]
+        super().__init__(case, _breakable_deployment(), self._item["addresses"][0])
 
     def has_standby(self, pods: list[Object]) -> bool:
-        roles = set()
-        for pod in pods:
-            claim = self.case.claim(pod["status"]["extendedResourceClaimStatus"]["resourceClaimName"])
-            for device in claim["status"].get("devices", ()):
-                data = device.get("data", {})
-                if not data.get("attachment", {}).get("lacksCarrier"):
-                    roles.add(data.get("addresses", {}).get("role"))
-        return roles == {"active", "standby"}
+        has_holder = any(has_role(self.case, pod, "active") for pod in pods)
+        return has_holder and any(hears_holder(self.case, pod) for pod in pods)
+
+    def set_failover_seconds(self, seconds: int) -> None:
+        """Edit the Network, and wait until the running pods can know."""
+
+        def is_marked() -> bool:
+            mark = self._reservation()["metadata"].get("annotations", {}).get(FAILOVER_ANNOTATION, "{}")
+            return bool(json.loads(mark).get("seconds") == seconds)
+
+        self.settle()
+        self._item["failoverSeconds"] = seconds
+        self.case.api.apply(self._network)
+        self.case.until(is_marked, f"the reservation fails over after {seconds} s")
+        self.title = f"failoverSeconds: {seconds}"
+
+    def holder(self) -> Holder:
+        spec = self._reservation()["spec"]
+        return Holder(spec.get("podName", ""), spec.get("nonce", ""))
+
+    def _reservation(self) -> Object:
+        (reservation,) = self.case.until(lambda: self.case.api.list("AddressReservation"), "there is a reservation")
+        return reservation
 
 
 class Keepalived(Service):
-    title = "keepalived"
+    mechanism = "keepalived"
 
     def __init__(self, case: Case) -> None:
-        deployment = recipe()[1]
+        deployment = _breakable_deployment()
         spec, labels = deployment["spec"], {"app": "vrrp"}
         pod = spec["template"]["spec"]
         deployment["metadata"]["name"] = labels["app"]
@@ -127,7 +150,7 @@ class Keepalived(Service):
         spec["selector"] = pod["topologySpreadConstraints"][0]["labelSelector"] = {"matchLabels": labels}
         sidecar = {
             "name": "keepalived",
-            "image": keepalived.IMAGE,
+            "image": KEEPALIVED.reference,
             "command": ["/bin/sh", "-c", _KEEPALIVED],
             "env": [{"name": "CONF", "value": _KEEPALIVED_CONF}],
             "securityContext": {"capabilities": {"add": ["NET_ADMIN", "NET_RAW"]}},
@@ -138,6 +161,9 @@ class Keepalived(Service):
     def has_standby(self, pods: list[Object]) -> bool:
         states = set()
         for pod in pods:
-            log = self.case.log(pod["metadata"]["name"], "keepalived")
+            try:
+                log = self.case.log(pod["metadata"]["name"], "keepalived")
+            except ApiError:  # the container has no log yet after a reboot
+                return False
             states.update(re.findall(r"Entering (\w+) STATE", log)[-1:])
         return states == {"MASTER", "BACKUP"}

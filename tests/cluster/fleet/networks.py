@@ -26,7 +26,7 @@ def wait_ready(cluster, name):
     def is_current_and_ready():
         network = cluster.api.get("Network", name)
         is_current = network.get("status", {}).get("observedGeneration") == network["metadata"]["generation"]
-        return is_current and is_ready(network) and network["status"]["nodes"] == 3
+        return is_current and is_ready(network) and network["status"]["nodes"] == len(cluster.nodes)
 
     until(is_current_and_ready, f"all nodes offer the Network {name}")
 
