@@ -4,22 +4,30 @@ from collections.abc import Collection, Mapping
 from functools import partial
 
 from dragoman.aio.threads import DaemonThreads
-from dragoman_kit.pod import _asking
-from dragoman_kit.pod._asking import Announcement, AttachedLink, Exchange
+from dragoman_kit.pod._asking import (
+    Announcement,
+    Asker,
+    AttachedLink,
+    Exchange,
+    on_this_node,
+    parent_of,
+    periodic_room,
+    repeat_announcements,
+)
 
 
 class HostAsker:
     """Implements ``reconcile.ports.Asker``."""
 
-    room = staticmethod(_asking.periodic_room)
+    room = staticmethod(periodic_room)
 
     def __init__(self) -> None:
         self._thread = DaemonThreads("asking", 1)
-        self._asker = _asking.Asker()
+        self._asker = Asker()
 
     async def parent_of(self, link: AttachedLink) -> str:
         """Return the key of a link's parent, for ``room``. Raises ``DeviceError``."""
-        return await self._thread.run(partial(_asking.parent_of, link))
+        return await self._thread.run(partial(parent_of, link))
 
     async def ask(self, questions: Mapping[AttachedLink, tuple[str, str | None]], seconds: float) -> Exchange:
         """Ask for an address on each link, at a MAC or by broadcast, and wait at most ``seconds`` for the answers."""
@@ -27,11 +35,11 @@ class HostAsker:
 
     async def announce(self, announcements: Mapping[AttachedLink, Announcement]) -> None:
         """Announce each link's addresses once."""
-        await self._thread.run(partial(_asking.repeat_announcements, announcements))
+        await self._thread.run(partial(repeat_announcements, announcements))
 
     async def on_this_node(self, macs: Collection[str]) -> set[str]:
         """Return those of the MACs that belong to the node, its pods or its guests. Raises ``DeviceError``."""
-        return await self._thread.run(partial(_asking.on_this_node, macs))
+        return await self._thread.run(partial(on_this_node, macs))
 
     async def close_sockets(self) -> None:
         """Close the sockets of ``ask``, which keep the pods' namespaces alive."""
