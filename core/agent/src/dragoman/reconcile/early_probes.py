@@ -4,6 +4,10 @@ The runtime starts no other pod or container while it waits for the agent, where
 once. So a link probes at the end of its prepare. Its attach probes only if that result is missing or old, as after a
 restart, and therefore nothing here is stored.
 
+Some links can probe only during the attach: one with a static or DHCP address, which another pod could take meanwhile;
+one that replaces a taken address; one that is created in the pod, such as a bond; and one that cannot reach its wire
+from the host as it is (see the kit's ``probe_early``).
+
 A probe's thread waits in the kit until its parent's ARP budget lets each packet leave. So only a few probes of a parent
 run at once, which leaves threads to the other parents, and finishes the first pods first.
 """
