@@ -29,6 +29,7 @@ _HOST_FOLDERS: Final = {
     "/kubelet/pod-resources": "that API lists Dragoman's devices under dynamic_resources, and not under devices",
 }
 
+
 @dataclass(frozen=True, slots=True)
 class _Pod:
     """A pod or pod template, with the network of each attachment."""
@@ -52,6 +53,7 @@ class _Pod:
     def accepting(self, key: str) -> str:
         """Name the networks to whose plugins Multus would pass this capability."""
         return ", ".join(sorted({str(network.name) for network in self.networks if key in network.accepts}))
+
 
 def find(
     body: JsonObject,
@@ -80,12 +82,14 @@ def find(
             if message := doubled.shared_mac(template, attachment, networks.get(attachment.network)):
                 yield located(ConfigWarning(f"networks[{index}]", message), template.prefix)
 
+
 def _inherited(body: JsonObject) -> JsonObject:
     """Return the fields that Volcano's Job gives to the pods whose template lacks them."""
     if not str(body.get("apiVersion")).startswith("batch.volcano.sh/"):
         return {}
     spec = object_at(body, "spec")
     return {"schedulerName": spec.get("schedulerName") or "volcano", "priorityClassName": spec.get("priorityClassName")}
+
 
 def _read(template: JsonObject, namespace: str, networks: Mapping[NetworkName, Network]) -> _Pod | None:
     """Return the pod with those of its networks that are known, or None without containers or a valid annotation."""
@@ -100,6 +104,7 @@ def _read(template: JsonObject, namespace: str, networks: Mapping[NetworkName, N
     known = [networks[attachment.network] for attachment in attachments if attachment.network in networks]
     return _Pod(spec, annotations, known, attachments)
 
+
 def _limits_without_network(pod: _Pod, is_replaced: Callable[[str], bool]) -> Iterator[Fault]:
     """Yield a note for each limit for a resource that Dragoman takes over, if no network of the pod replaces it."""
     advice = "keep the device plugin for it" if pod.spec.get("hostNetwork") else "add such a network to its annotation"
@@ -109,11 +114,13 @@ def _limits_without_network(pod: _Pod, is_replaced: Callable[[str], bool]) -> It
                 cause = "none of the pod's networks has this resource, so no claim replaces the device plugin's device"
                 yield Fault(path + name, f"{cause}; {advice}")
 
+
 def _runtime(pod: _Pod) -> Iterator[Fault]:
     name = pod.spec.get("runtimeClassName")
     if name and not _ORDINARY_RUNTIME.fullmatch(str(name)):
         cause = "the links arrive after the sandbox has started, which fails with gVisor and Kata"
         yield Fault("spec.runtimeClassName", f"{cause}; if {name} is such a runtime, keep the pod with Multus")
+
 
 def _scheduling(pod: _Pod) -> Iterator[Fault]:
     name = pod.spec.get("schedulerName")
@@ -123,12 +130,14 @@ def _scheduling(pod: _Pod) -> Iterator[Fault]:
         message = f"the scheduler preempts no pod for a claim, so this one waits for a free {', '.join(pod.resources)}"
         yield Fault("spec.priorityClassName", message)
 
+
 def _remaining_sysctls(pod: _Pod) -> Iterator[Fault]:
     """Yield notes on the sysctls that stay in the pod's spec, as opposed to those that move into its claim."""
     moved = link_sysctls.of_attachments(pod.spec, str(pod.annotations[NETWORKS_ANNOTATION]))
     for sysctl in link_sysctls.of_pod(pod.spec):
         if sysctl not in moved and (effect := _changed_effect(sysctl, pod.networks)):
             yield Fault(link_sysctls.PATH, f"{sysctl.name} is written before the links arrive, so {effect}")
+
 
 def _changed_effect(sysctl: Sysctl, networks: Sequence[Network]) -> str:
     """Return how the effect of a sysctl that stays in the pod changes, or ""."""
@@ -146,6 +155,7 @@ def _changed_effect(sysctl: Sysctl, networks: Sequence[Network]) -> str:
         return "a link with an IPv6 address or route now has IPv6"
     return ""
 
+
 def _capabilities(pod: _Pod) -> Iterator[Fault]:
     """Yield notes on the pod's bandwidth annotations and host ports, which now apply only to eth0.
 
@@ -159,6 +169,7 @@ def _capabilities(pod: _Pod) -> Iterator[Fault]:
         for path, port in pod.parts(r"ports\[\d+\]"):
             if port.get("hostPort"):
                 yield Fault(f"{path}hostPort", f"leads only to eth0, and not to {names}")
+
 
 def _device_variables(pod: _Pod) -> Iterator[Fault]:
     """Yield notes on the PCIDEVICE variables.
@@ -180,6 +191,7 @@ def _device_variables(pod: _Pod) -> Iterator[Fault]:
                 message = f"the kubelet does not expand $({name}) for a claim; let a shell expand ${name} instead"
                 yield Fault(path + key, message)
 
+
 def _sources_of_information(pod: _Pod) -> Iterator[Fault]:
     for path, reference in pod.parts("fieldRef"):
         if reference.get("fieldPath") == f"metadata.annotations['{NETWORKS_ANNOTATION}']":
@@ -189,5 +201,6 @@ def _sources_of_information(pod: _Pod) -> Iterator[Fault]:
         for folder, message in _HOST_FOLDERS.items():
             if folder in str(volume.get("path")):
                 yield Fault(f"{path}path", message)
+
 
 _CHECKS: Final = (_runtime, _scheduling, _remaining_sysctls, _capabilities, _device_variables, _sources_of_information)
