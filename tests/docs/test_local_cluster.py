@@ -9,7 +9,7 @@ from tests.docs.tutorial import WORKSPACE
 def test_the_link_and_the_image_of_the_copied_files_are_named(tmp_path):
     tutorial.write(tmp_path)
     copies = "".join(file.read_text() for file in tmp_path.glob("tutorial/docs/examples/tutorial/*"))
-    (link,) = re.findall(r"parentIfName: (\w+)", copies)
+    (link,) = re.findall(r"parent: (\w+)", copies)
     (image,) = set(re.findall(r"image: ([^\s,]+)", copies))
     assert link in tutorial.INSTRUCTIONS
     assert image in tutorial.INSTRUCTIONS

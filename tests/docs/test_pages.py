@@ -139,7 +139,7 @@ def test_settings_and_manifests_pass_config_check(page, tmp_path):
 
 
 @pytest.mark.variation
-@pytest.mark.parametrize("page", ["docs/start/tutorial.md", "docs/workloads/rdma.md", "docs/reference/parameters.md"])
+@pytest.mark.parametrize("page", ["docs/operate/tenants.md", "docs/workloads/rdma.md", "docs/reference/parameters.md"])
 def test_config_check_would_find_a_misspelt_parameter_in_a_manifest_or_fragment(page, tmp_path):
     done = config_check([block.replace("podIfName", "podIfname") for block in blocks(page, "yaml")], tmp_path)
 

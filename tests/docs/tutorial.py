@@ -5,6 +5,7 @@ import time
 from pathlib import Path
 
 WORKSPACE = Path(__file__).parents[2]
+_FIXED = r"192\.0\.2\.10\b"
 _VARYING = {
     r"192\.0\.2\.(?!10\b)\d+": "POOLED",
     r"node-\d": "NODE",
@@ -12,7 +13,6 @@ _VARYING = {
     r"[ \t]+": " ",
     r" ?\n\s*": "\n",
 }
-
 
 def steps(section, path="docs/start/tutorial.md"):
     """Return each command below a second-level heading, with its output."""
@@ -24,26 +24,23 @@ def steps(section, path="docs/start/tutorial.md"):
     assert all(shown for _, shown in found), "each command shows its output"
     return found
 
-
 def commands(block):
     """Return each command of a console block, with its output."""
     return [tuple(each.split("\n", 1)) for each in re.split(r"(?m)^\$ ", block.replace("\\\n", ""))[1:]]
 
-
 def readme_commands():
     """Return what the README has a reader type into a running sandbox, with its output."""
-    found = re.findall(r"(?m)^\$ (dragoman sandbox \w.*)\n(.*)", (WORKSPACE / "README.md").read_text("utf-8"))
-    # The README's pool may hand out any address, also the one that is fixed in the tutorial.
-    return [(command, re.sub(r"192\.0\.2\.\d+", "…", shown)) for command, shown in found]
-
+    return re.findall(r"(?m)^\$ (dragoman sandbox \w.*)\n(.*)", (WORKSPACE / "README.md").read_text("utf-8"))
 
 def matches(shown, printed):
     """``…`` stands for any text. A table that is sorted by pooled addresses may have its rows in any order."""
+    if not re.search(_FIXED, shown):
+        # Until a Network fixes that address, any pod may get it.
+        printed = re.sub(_FIXED, "POOLED", printed)
     shown, printed = _stable(shown), _stable(printed)
     if shown.startswith("ADDRESS"):
         return sorted(shown.splitlines()) == sorted(printed.splitlines())
     return bool(re.fullmatch(".*".join(re.escape(part.strip()) for part in shown.split("…")), printed, re.DOTALL))
-
 
 def follow(command, shown, run):
     """Run a command as a reader would: one that only looks is repeated until it prints what the page shows."""
@@ -52,7 +49,6 @@ def follow(command, shown, run):
     while not matches(shown, printed := run(command)):
         assert time.monotonic() < deadline, f"$ {command}\n{printed}"
         time.sleep(1)
-
 
 def _stable(text):
     for pattern, replacement in _VARYING.items():

@@ -18,7 +18,7 @@ pytestmark = [pytest.mark.kernel, pytest.mark.soak, pytest.mark.extended, pytest
 
 
 def documented_line(installer):
-    page = (tutorial.WORKSPACE / "docs/start/install.md").read_text("utf-8").replace("\\\n", "")
+    page = (tutorial.WORKSPACE / "docs/operate/other-installs.md").read_text("utf-8").replace("\\\n", "")
     (line,) = re.findall(rf"(?m)^\$ ({installer} .*git\+URL.*)", page)
     return line.replace("git+URL", f"git+file://localhost{tutorial.WORKSPACE}")
 

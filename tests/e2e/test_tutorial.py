@@ -24,4 +24,9 @@ def test_each_command_prints_what_the_page_shows():
 
         for command, shown in tutorial.steps("In the sandbox"):
             tutorial.follow(command, shown, run)
-            node.until(lambda: node.phases().count("Running") >= min(len(node.phases()), 3))
+            if command.endswith("tutorial/network.yaml"):
+                # The page tells its reader to do this.
+                for pod in ("web-0", "web-1", "web-2"):
+                    node.until(lambda: set(node.phases()) == {"Running"})
+                    if "192.0.2.10/" in node.exec(pod, "ip", "address", "show", "lan"):
+                        node.run("delete", "pod", pod)

@@ -17,7 +17,7 @@ from tests.cluster.harness.tools import Failed
 from tests.cluster.harness.waiting import until
 
 pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended]
-INSTALL = (helm.DEPLOY.parent / "docs" / "start" / "install.md").read_text()
+INSTALL = (helm.DEPLOY.parent / "docs" / "operate" / "other-installs.md").read_text()
 UNINSTALL = (helm.DEPLOY.parent / "docs" / "operate" / "uninstall.md").read_text()
 LAN = {"type": "macvlan", "master": "uplink0", "ipam": {"type": "whereabouts", "range": "203.0.113.0/24"}}
 VALUES = {

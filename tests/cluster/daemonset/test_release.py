@@ -22,13 +22,13 @@ def runs_only(case, tag):
     return len(pods) == 1 and is_ready(pods[0]) and pods[0]["spec"]["containers"][0]["image"].endswith(tag)
 
 
-def test_a_pod_gets_a_link_and_an_address_on_the_network_of_the_tutorial(case):
+def test_a_pod_gets_a_link_and_an_address_on_the_example_network_of_parts(case):
     def devices():
         found = case.api.list("ResourceSlice", fieldSelector=f"spec.driver={DRIVER}")
         return {device["name"] for each in found for device in each["spec"].get("devices", ())}
 
     before = case.until(devices, "the chart's devices are published")
-    text = (agent_image.WORKSPACE / "docs/examples/tutorial/network.yaml").read_text().replace("eth1", "uplink0")
+    text = (agent_image.WORKSPACE / "docs/examples/network-parts.yaml").read_text().replace("eth1", "uplink0")
     case.node.kubectl("apply", f"--namespace={case.namespace}", "--filename=-", stdin=text)
     try:
         case.create(objects.pod("first", objects.of_template("lan")))

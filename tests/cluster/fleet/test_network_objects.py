@@ -41,8 +41,7 @@ def follow_section(cluster, section):
 
     def run(command):
         printed = machine.run(*tutorial.shell(machine.disk), "-c", f"exec 2>&1; {command}; true", limit=600)
-        # The comparison takes any pooled address for another, except the one that the tutorial fixes.
-        return printed.replace("uplink0", "eth1").replace("192.0.2.10/", "192.0.2.11/")
+        return printed.replace("uplink0", "eth1")
 
     for command, shown in steps(section, PAGE):
         follow(command, shown, run)

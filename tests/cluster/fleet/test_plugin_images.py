@@ -36,7 +36,8 @@ class Hook(BuildHookInterface):
 
 
 def documented_command(start):
-    (line,) = re.findall(rf"(?m)^\$ ({start} .*)", (agent_image.WORKSPACE / "docs/start/tutorial.md").read_text())
+    page = (agent_image.WORKSPACE / "docs/operate/installing-plugins.md").read_text()
+    (line,) = re.findall(rf"(?m)^\$ ({start} .*)", page)
     return shlex.split(line, comments=True)
 
 

@@ -2,8 +2,10 @@
 
 import pytest
 
+from tests.cluster.fleet.networks import generated
 from tests.cluster.harness.nodes import tutorial
 from tests.cluster.harness.projects import multus
+from tests.cluster.harness.waiting import until
 from tests.docs.tutorial import follow, steps
 
 pytestmark = pytest.mark.extended
@@ -18,6 +20,9 @@ def test_each_command_prints_what_the_page_shows(cluster):
         return machine.run(*tutorial.shell(machine.disk), "-c", f"exec 2>&1; {command}; true", limit=600)
 
     for command, shown in steps("On a cluster"):
+        if command.startswith("helm uninstall"):
+            # Later modules expect none, and only a running controller deletes them.
+            until(lambda: not generated(cluster), "the generated objects are gone")
         follow(command, shown, run)
     # The chart keeps it, and later modules expect a cluster without any.
     cluster.api.delete_crds(multus.POLICY_CRD)

@@ -19,7 +19,7 @@ def suspend(flux, suspended):
 
 def take_the_way_out(flux):
     suspend(flux, True)
-    delete_hooks = commands("start/install.md", "If the uninstall hooks were applied")[0]
+    delete_hooks = commands("operate/other-installs.md", "If the uninstall hooks were applied")[0]
     for line in (*commands("operate/gitops.md", "A release that is stuck"), delete_hooks):
         flux.site.shell(line)
     assert not flux.get("HelmRelease")

@@ -20,7 +20,7 @@ from tests.compat.commits import LAST
 
 REPOSITORY = "dragoman.invalid/dragoman"
 STANDARD, EXTENDED = "standard", "extended"
-"""Tags: the image as shipped, and that image with the example plugin added as docs/start/install.md describes."""
+"""Tags: the image as shipped, and with the example plugin added as docs/operate/other-installs.md describes."""
 RELEASED = LAST[:7]
 """Tag: the last release, built from git history."""
 
@@ -118,7 +118,7 @@ def _release() -> Path:
 
 def _documented_dockerfile() -> str:
     (text,) = re.findall(
-        r"```dockerfile\n(.*?)```", (WORKSPACE / "docs" / "start" / "install.md").read_text(), re.DOTALL
+        r"```dockerfile\n(.*?)```", (WORKSPACE / "docs" / "operate" / "other-installs.md").read_text(), re.DOTALL
     )
     return str(text)
 
