@@ -14,6 +14,7 @@ _VARYING = {
     r" ?\n\s*": "\n",
 }
 
+
 def steps(section, path="docs/start/tutorial.md"):
     """Return each command below a second-level heading, with its output."""
     page = (WORKSPACE / path).read_text("utf-8")
@@ -24,13 +25,16 @@ def steps(section, path="docs/start/tutorial.md"):
     assert all(shown for _, shown in found), "each command shows its output"
     return found
 
+
 def commands(block):
     """Return each command of a console block, with its output."""
     return [tuple(each.split("\n", 1)) for each in re.split(r"(?m)^\$ ", block.replace("\\\n", ""))[1:]]
 
+
 def readme_commands():
     """Return what the README has a reader type into a running sandbox, with its output."""
     return re.findall(r"(?m)^\$ (dragoman sandbox \w.*)\n(.*)", (WORKSPACE / "README.md").read_text("utf-8"))
+
 
 def matches(shown, printed):
     """``…`` stands for any text. A table that is sorted by pooled addresses may have its rows in any order."""
@@ -42,6 +46,7 @@ def matches(shown, printed):
         return sorted(shown.splitlines()) == sorted(printed.splitlines())
     return bool(re.fullmatch(".*".join(re.escape(part.strip()) for part in shown.split("…")), printed, re.DOTALL))
 
+
 def follow(command, shown, run):
     """Run a command as a reader would: one that only looks is repeated until it prints what the page shows."""
     changes = re.search(r"\b(apply|delete|install|restart|uninstall|upgrade)\b", command)
@@ -49,6 +54,7 @@ def follow(command, shown, run):
     while not matches(shown, printed := run(command)):
         assert time.monotonic() < deadline, f"$ {command}\n{printed}"
         time.sleep(1)
+
 
 def _stable(text):
     for pattern, replacement in _VARYING.items():
