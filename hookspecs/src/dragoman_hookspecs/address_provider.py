@@ -117,6 +117,7 @@ def choose_role(request: ChooseRole) -> AddressRole | None:
     call, and waits until that confirms it. Then it unmutes the link and announces. ``PERMANENT`` counts as ``ACTIVE``,
     except that a link whose probe is turned off does not probe. Core then removes the role, and shows that too.
     ``HANDOVER`` counts as ``STANDBY``, except that core first resets the TCP connections of a link that answers.
+    A link without a role first gets the role ``ACTIVE``.
     How often: after each change of the link or its role, and after ``role_changed``. Also every few seconds, while
     the answer is None or unless the descriptor has ``reports_role_changes``.
     May already be true: the agent has restarted, and the link has the role in ``lease.assigned``.

@@ -134,6 +134,15 @@ async def test_a_holder_is_muted_while_a_step_of_its_claim_hangs(holder):
     assert await holder.run() == ["store standby", "shown standby"]
 
 
+async def test_a_failed_muting_is_repeated_while_a_step_of_its_claim_hangs(holder):
+    async with holder.lock:
+        holder.wire.failing.add("mute")
+        holder.wire.set_carrier(False)
+        await holder.run(0.2)
+        holder.wire.failing.clear()
+        assert await holder.run(0.6) == ["mute"]
+
+
 async def test_a_holder_is_muted_while_its_announcement_waits(standby):
     standby.wire.announce_seconds = 20
     standby.provider.set(ACTIVE)
@@ -288,6 +297,26 @@ async def test_a_link_without_a_role_hands_over(holder):
     await holder.run()
     holder.provider.set(STANDBY)
     assert await holder.run() == ["mute", "store standby", "shown standby"]
+
+
+async def test_a_link_without_a_role_gets_one_before_a_handover_mutes_it(holder):
+    """After a kill in between, 0.1.10 would never look at a muted link that has no role."""
+    holder.provider.set(PERMANENT)
+    await holder.run()
+    holder.provider.set(AddressRole.HANDOVER)
+    assert await holder.run() == ["store active", "shown active", "reset", "mute", "store standby", "shown standby"]
+
+
+@pytest.mark.parametrize("had_role", [False, True])
+async def test_a_handover_waits_for_a_slow_fsync_only_if_the_disk_has_no_role_yet(holder, had_role):
+    """After a power cut, a link without a role would be attached unmuted, beside its successor."""
+    holder.provider.set(ACTIVE if had_role else PERMANENT)
+    await holder.run()
+    holder.node.ledger.flush = lambda: holder.clock.sleep(20)
+
+    holder.provider.set(AddressRole.HANDOVER)
+    assert ("shown standby" in await holder.run(19), bool(holder.wire.muted)) == (had_role, True)
+    assert ("shown standby" in await holder.run(2)) != had_role
 
 
 async def test_a_link_that_was_muted_before_it_got_a_role_is_unconfirmed_after_a_restart(holder):

@@ -10,6 +10,7 @@ The first two have no I/O and no clock. A role changes in an order that neither 
     to a muted role    mute, store the role, and only then show it to the provider, which may release the addresses
     to active          probe, store the role, ask the provider again, probe again if that took long, unmute, announce
 
-No step waits for an fsync, and a role that cannot be written stays in memory. That is safe, because the next run does
-not trust a stored ``ACTIVE``: a link that it finds muted, or attaches again, is unconfirmed.
+A role is synced in the background, and one that cannot be written stays in memory. That is safe, because the next run
+does not trust a stored ``ACTIVE``: a link that it finds muted, or attaches again, is unconfirmed. It does attach a link
+without a role unmuted, so a handover waits for the fsync of a link's first role.
 """

@@ -13,6 +13,7 @@ from typing import Any, Final, NamedTuple, Protocol
 from loguru import logger
 
 from dragoman.aio.wakeup import Wakeup
+from dragoman.ledger.ledger import LedgerError
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.reconcile import link_steps
 from dragoman.reconcile.addresses import role_steps
@@ -79,6 +80,8 @@ class Executor:
         self._tasks: set[asyncio.Task[None]] = set()
         self._running: set[Step] = set()
         self._retry_at: dict[Step, float] = {}
+        self._first_sync: asyncio.Task[None] | None = None
+        """The fsync of the first role of a link that had none."""
         self._problem = ""
         """The last problem that was logged."""
 
@@ -165,7 +168,7 @@ class Executor:
         self._spawn(run())
 
     async def _run_locked(self, step: Step) -> None:
-        """Run a step with the claim's lock if it is then still due, unless an event comes first."""
+        """Run a step with the claim's lock if it is then still due, unless an event or a timer comes first."""
         context, row = self._context, self.link.row
         has_lock = False
 
@@ -178,7 +181,7 @@ class Executor:
                     await self._run(step, self.link)
 
         task = self._spawn(run())
-        await self.wakeup.wait(context.clock)
+        await self.wakeup.wait(context.clock, self._pause())
         if has_lock:
             await task
         else:
@@ -240,8 +243,14 @@ class Executor:
         state.record_stored(role)
         self._context.ledger.put_or_keep(role_steps.with_role(link.row, role, is_unfinished=state.is_unfinished))
         self._on_store()
+        if link.row.role is None:
+            self._first_sync = self._spawn(self._sync())
         if not state.is_unfinished:  # Otherwise it is still muted, and must not look like a holder that serves.
             self._update_status()
+
+    async def _sync(self) -> None:
+        with suppress(LedgerError):  # A holder whose disk has failed must still hand over.
+            await self._context.ledger.flush()
 
     def _store_muted(self, link: Subject) -> None:
         state = link.state
@@ -263,6 +272,9 @@ class Executor:
 
     async def _ask(self, link: Subject) -> None:
         row, attachment, state = link
+        if row.role is AddressRole.STANDBY and self._first_sync:
+            await self._first_sync  # The provider may release the addresses after this call.
+
         pods = ((consumer.name, consumer.uid) for consumer in row.reserved_for if consumer.resource == "pods")
         name, uid = (attachment.pod_name, attachment.pod_uid) if attachment else next(pods, ("", ""))
 

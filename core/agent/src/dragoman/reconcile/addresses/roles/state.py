@@ -213,6 +213,8 @@ class LinkState:
 
     def record_answer(self, answer: AddressRole | None) -> None:
         """Note what the provider has returned."""
+        if answer is AddressRole.HANDOVER and self.role is None:
+            answer = AddressRole.ACTIVE  # It still holds them, so there is time to store a role before it is muted.
         self.is_handing_over = answer is AddressRole.HANDOVER
         if self.is_handing_over:
             answer = AddressRole.STANDBY
