@@ -103,6 +103,13 @@ def test_a_holder_that_had_no_role_is_confirmed_if_its_agent_finds_it_muted(worl
     until(lambda: old.wanted(UNCONFIRMED) is PERMANENT, "it is confirmed")
 
 
+def test_a_role_that_has_ended_stays_ended_so_that_the_agent_stops_asking(world):
+    pod = marked_holder(world, world.api)
+    _failover.recorded(reservation(world), None).write(world.api)
+    until(lambda: pod.wanted(None) is PERMANENT, "the role ends")
+    assert pod.wanted(None) is PERMANENT
+
+
 def test_only_a_new_read_confirms_a_link_that_has_lost_its_carrier(world):
     cluster = Filtered(world.api)
     pod = marked_holder(world, cluster)
@@ -184,7 +191,7 @@ def test_a_holder_without_failover_gets_a_role_for_one_move_and_the_successor_ke
     woken = []
     old = Pod(world, world.agent("a", role_changed=woken.append), "old", "a", "aaa")
     new = Pod(world, world.agent("b"), "new", "b", "bbb")
-    assert (old.wanted(None), woken) == (None, [])
+    assert (old.wanted(None), woken) == (PERMANENT, [])
 
     _failover.with_successor(reservation(world), new.request.pod_uid).write(world.api)
     until(lambda: old.lease.id in woken and old.wanted(None) is AddressRole.HANDOVER, "the holder is to be muted")

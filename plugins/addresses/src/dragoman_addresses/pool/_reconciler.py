@@ -184,8 +184,10 @@ class Reconciler:
         if assigned and assigned.role and known and not known.is_followed:  # The agent has found its link muted.
             self.record(known.id, assigned)
             known = self._leases.get(known.id)
-        if assigned is None or known is None or not known.is_followed:
+        if assigned is None or known is None:
             return None
+        if not known.is_followed:  # After None, the agent would go on asking for as long as the pod runs.
+            return AddressRole.PERMANENT
         report = Report(assigned.role, request.link_works, request.pod_name, request.pod_uid)
         if (states := self._leases.update(known, lambda lease: _reservation_rules.reported(lease, report))) is None:
             return None
