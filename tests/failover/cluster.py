@@ -45,12 +45,18 @@ class Node:
     silent_probe_at: float = -math.inf
     displaced_at: float | None = None
     """When the controller took the reservation from it, unless it has taken that again."""
+    has_renewed: bool = False
+    """Whether it has written itself into the reservation since it was muted as a standby."""
     was_careful: bool = True
     """Whether it has made each check that is due before a link answers."""
 
     @property
+    def is_connected(self):
+        return self.has_carrier and not self.is_split
+
+    @property
     def answers(self):
-        return self.has_carrier and not (self.is_muted or self.is_split)
+        return self.is_connected and not self.is_muted
 
 
 class Cluster:
@@ -66,6 +72,8 @@ class Cluster:
         """What the claims' status shows, by node."""
         self.controller = None
         self.moves = 0
+        self.causes = set()
+        """Those for which the controller has named a successor."""
         self.log = []
 
     def note(self, text):
@@ -122,6 +130,7 @@ class Cluster:
             before.displaced_at = self.scheduler.now
         if self.holder:
             self.holder.displaced_at = None
+            self.holder.has_renewed |= writer == self.holder.name
             self.moves += self.holder is not before
 
         self.changed()

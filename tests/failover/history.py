@@ -12,10 +12,13 @@ _RECOVERY_SECONDS = 120.0
 
 
 class History:
-    """``run`` raises ``AssertionError`` with the last events if a guarantee is broken."""
+    """``run`` raises ``AssertionError`` with the last events if a guarantee is broken.
 
-    def __init__(self, seed):
-        self._seed = seed
+    With ``spares_holder``, the first holder's node has no faults.
+    """
+
+    def __init__(self, seed, *, spares_holder=False):
+        self._seed, self._spares_holder = seed, spares_holder
         self._scheduler = Scheduler(seed)
         self._random = self._scheduler.random
         self.cluster = cluster = Cluster(self._scheduler, seconds=self._random.choice((0, 1, 1, 3)))
@@ -31,7 +34,8 @@ class History:
 
         for _ in range(_FAULTS):
             scheduler.run(scheduler.now + choice((0.05, 0.5, 2, 5, 15)) * self._random.random() * 2, self._check)
-            node = choice([*cluster.nodes, *[cluster.holder or cluster.nodes[0]] * 2])
+            likely = [cluster.holder or cluster.nodes[0]] * 2
+            node = choice(cluster.nodes[1:] if self._spares_holder else [*cluster.nodes, *likely])
             scheduler.spawn(self._once(choice(faults), node, choice((0.1, 1, 5, 20, 30))))
         scheduler.run(scheduler.now + 60, self._check)
 
@@ -52,8 +56,9 @@ class History:
                 node.unreachable_at = now
 
         unmuted = [node for node in nodes if not node.is_muted]
+        self._require(not self._spares_holder or unmuted == nodes[:1], "no fault of a standby moves the address")
         for node in unmuted:
-            self._require(node.was_careful, f"{node.name} is unmuted without a recent probe or confirmation")
+            self._require(node.was_careful, f"{node.name} is unmuted without a renewal, probe or confirmation")
             if len(unmuted) > 1 and node is not self.cluster.holder:
                 self._require(self._is_excused(node), f"{node.name} is unmuted too")
 

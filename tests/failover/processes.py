@@ -2,13 +2,17 @@
 
 from dataclasses import replace
 
+from dragoman.reconcile.addresses.holder_watch import HolderWatch, Standby
 from dragoman.reconcile.addresses.roles.rules import Step, next_step
 from dragoman.reconcile.addresses.roles.state import LinkState, Phase
 from dragoman_addresses.controller._failover import rules as controller_rules
 from dragoman_addresses.controller._failover.facts import Memory
 from dragoman_addresses.controller._link_roles import FixedLink
+from dragoman_addresses.pool import _failover
 from dragoman_addresses.pool import _reservation_rules as provider_rules
-from dragoman_hookspecs import AddressRole
+from dragoman_hookspecs import AddressHolder, AddressRole
+from dragoman_kit.claims import HolderReport
+from dragoman_kit.pod._neighbours import Answer
 from tests.failover.cluster import ASSIGNED
 from tests.failover.scheduler import Loop
 
@@ -16,6 +20,9 @@ RECENT_SECONDS = 2.0
 """For how long a probe or a read counts as recent here, which includes the delays until the link is unmuted."""
 _KERNEL_SECONDS = 0.002
 _PROBE_SECONDS = 0.15
+_ROUND_SECONDS = 1.0
+"""Slower than the real rounds, which keeps the histories quick."""
+_ADDRESS, _GATEWAY = "192.0.2.50", Answer("192.0.2.1", "router")
 
 
 class Controller:
@@ -43,6 +50,7 @@ class Controller:
             not decision.write or (yield from cluster.write(seen.reservation, decision.write, "controller"))
         ):
             self._memory = decision.memory
+            cluster.causes |= {decision.move.cause} if decision.move else set()
         else:
             self.loop.wake(1)
 
@@ -54,6 +62,8 @@ class Provider:
         self._cluster, self._node, self._agent = cluster, node, agent
         self.node = self.label = node.name
         self._assign(node.stored[0])
+        self.watched = None
+        """The reservation as it was last read."""
         self.loop = Loop(cluster.scheduler, self._reconcile, agent)
         self.loop.wake()
 
@@ -74,7 +84,7 @@ class Provider:
             self._assign(role)
         old = self._lease
         if not old.is_followed:
-            return None
+            return AddressRole.PERMANENT
         new = self._lease = provider_rules.reported(old, provider_rules.Report(role, works, self.node, self.node))
         if new.answer is AddressRole.PERMANENT and role is None:
             self._assign(None)
@@ -90,7 +100,7 @@ class Provider:
         yield scheduler.latency()
         if self._node.is_cut_off:
             return  # It is woken when the connection returns.
-        stored = cluster.reservation
+        stored = self.watched = cluster.reservation
         yield scheduler.latency()
 
         decision = provider_rules.decide(stored, seen, self, scheduler.now)
@@ -112,6 +122,53 @@ class Provider:
         return new.report is seen.report
 
 
+class Asker:
+    """The questions of one run of an agent to the holder, as in ``HolderWatcher``. A link's MAC is its node's name."""
+
+    def __init__(self, cluster, node, agent):
+        self._cluster, self._node, self._agent = cluster, node, agent
+        self._watch = self.report = None
+        cluster.scheduler.spawn(self._run(), agent)
+
+    def _run(self):
+        while self._cluster.seconds:
+            yield _ROUND_SECONDS
+            report = None
+            if holder := self._holder():
+                self._ask(holder)
+                if self._watch.report is not None:
+                    report = HolderReport(nonce=holder.nonce, answers=self._watch.report)
+            else:
+                self._watch = None
+            if report != self.report:
+                self._cluster.note(f"{self._node.name} reports {report}")
+                self.report = report
+                self._agent.status.wake()
+
+    def _holder(self):
+        watched = self._agent.provider.watched
+        if not (self._agent.is_standby and watched and watched.holders):
+            return None
+        node, nonce = watched.holders[0].node, watched.body["spec"]["nonce"]
+        if node == self._node.name or self._node.name not in _failover.askers(watched):
+            return None
+        return AddressHolder(node=node, mac=node, nonce=nonce, failover_seconds=_failover.seconds(watched))
+
+    def _ask(self, holder):
+        if self._watch is None or self._watch.standby.holder != holder:
+            self._watch = HolderWatch(
+                Standby(
+                    holder=holder, address=_ADDRESS, gateways=(_GATEWAY.address,), learns_mac=False, parent="", wire=""
+                )
+            )
+        watch, is_connected = self._watch, self._node.is_connected
+        answers = [Answer(_ADDRESS, node.name) for node in self._cluster.nodes if is_connected and node.answers]
+        watch.asked(self._cluster.scheduler.now, answers)
+        if question := watch.witness_question():
+            watch.witness_asked(question, [_GATEWAY] if is_connected else [])
+        watch.end_round()
+
+
 class Agent:
     """One run of an agent, as in ``Executor``. ``_link`` is None while the link has no role, and is to get none."""
 
@@ -124,9 +181,14 @@ class Agent:
         self._loop = Loop(self._scheduler, self._run_steps, self)
         self.status = Loop(self._scheduler, self._write_status, self)
         self.provider = Provider(cluster, node, self)
+        self._asker = Asker(cluster, node, self)
         self.carrier_changed(was_down=False)
         self._loop.wake()
         self.status.wake()
+
+    @property
+    def is_standby(self):
+        return self._link is not None and self._link.role is AddressRole.STANDBY
 
     def role_changed(self):
         self._link = self._link or LinkState(role=None)
@@ -167,7 +229,7 @@ class Agent:
             case Step.MUTE:
                 role = link.muted_role
                 yield _KERNEL_SECONDS
-                self._node.is_muted = True
+                self._node.is_muted, self._node.has_renewed = True, False
                 link.record_muted(role)
             case Step.INSPECT:
                 link.record_inspection(is_muted=self._node.is_muted)
@@ -220,8 +282,7 @@ class Agent:
         node = self._node
         yield self._scheduler.latency() * 4  # for the budget of ARP packets
         yield _PROBE_SECONDS
-        is_heard = node.has_carrier and not node.is_split
-        is_answered = is_heard and any(other.answers for other in self._cluster.nodes if other is not node)
+        is_answered = node.is_connected and any(other.answers for other in self._cluster.nodes if other is not node)
         if not is_answered:
             node.silent_probe_at = self._scheduler.now
         link.now = self._scheduler.now
@@ -231,6 +292,7 @@ class Agent:
         node, recently = self._node, self._scheduler.now - RECENT_SECONDS
         is_holder = node is self._cluster.holder or (node.displaced_at is not None and node.displaced_at >= recently)
         node.was_careful = node.silent_probe_at >= recently or (is_holder and not link.is_takeover)
+        node.was_careful &= node.has_renewed or not link.is_takeover
         node.is_muted = False
         link.record_unmuted()
         self.status.wake()
@@ -251,6 +313,7 @@ class Agent:
             is_standby=link.role is AddressRole.STANDBY,
             is_muted=link.role in (AddressRole.STANDBY, AddressRole.UNCONFIRMED),
             works=not link.is_stored_as_dead,
+            holder_report=self._asker.report,
         )
         yield self._scheduler.latency()
         if not self._node.is_cut_off:
