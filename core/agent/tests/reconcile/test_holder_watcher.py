@@ -66,6 +66,17 @@ async def test_a_gateway_on_the_standbys_node_is_no_witness(standby):
     assert await report(standby) is None
 
 
+async def test_a_router_pod_on_the_standbys_node_is_no_witness(standby):
+    ledger = standby.node.ledger
+    await standby.start_pod(None)
+    router = ledger.attached(ledger.allocations()[1].key)
+    ledger.put_attachments([replace(router, attached=replace(router.attached, mac=ROUTER.mac))])
+
+    standby.wire.asker.machines.remove(FAR)
+    await standby.run(10)
+    assert await report(standby) is None
+
+
 @pytest.mark.parametrize("change", ["none", "same node"])
 async def test_a_standby_without_a_holder_on_another_node_stops_asking_and_closes_its_sockets(standby, change):
     await set_holder(standby, None if change == "none" else replace(HOLDER, node=standby.node.engine.context.pool))

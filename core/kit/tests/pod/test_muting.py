@@ -12,6 +12,7 @@ import pytest
 from dragoman_hookspecs import DeviceError, Link, Parameters, RateLimit, Safeguards
 from dragoman_kit import pod as kit
 from dragoman_kit.host import created_links, identity, tags
+from dragoman_kit.pod._holders import HolderSearch
 from dragoman_testkit import netns as namespaces
 from tests.policy import frames
 from tests.support.iproute import ip
@@ -186,6 +187,27 @@ def test_a_link_without_carrier_cannot_probe(lan):
         while "NO-CARRIER" not in ip("link show net1"):
             assert time.monotonic() < deadline
     with pytest.raises(DeviceError, match="no carrier"):
+        lan.probe()
+
+
+def test_a_probe_fails_if_the_carrier_goes_and_returns_meanwhile(lan, monkeypatch):
+    lan.attach()
+    search = HolderSearch.run
+
+    def search_and_flap(self):
+        holders = search(self)
+        for state, flag in (("down", "NO-CARRIER"), ("up", "LOWER_UP")):
+            with lan.client.entered():
+                ip(f"link set switch {state}")
+            deadline = time.monotonic() + 60
+            with lan.pod.entered():
+                while flag not in ip("link show net1"):
+                    assert time.monotonic() < deadline
+                    time.sleep(0.05)
+        return holders
+
+    monkeypatch.setattr(HolderSearch, "run", search_and_flap)
+    with pytest.raises(DeviceError, match="lost its carrier during the probe"):
         lan.probe()
 
 

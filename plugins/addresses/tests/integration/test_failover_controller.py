@@ -162,6 +162,17 @@ def test_the_holder_of_a_node_that_is_down_is_removed_at_once_and_the_mac_change
     assert (service.holder, service.reservation.mac == mac) == ("", False)
 
 
+def test_the_holder_of_a_node_that_is_deleted_is_removed(service):
+    service.add("b")
+    service.start_controller()
+    time.sleep(0.5)  # Otherwise the pass that follows the mark could notice the deletion.
+
+    service.api.delete(f"{NODES}/a")
+
+    service.until_successor("b")
+    assert service.holder == ""
+
+
 @pytest.mark.variation
 def test_a_successor_is_replaced_if_it_vanishes_and_withdrawn_if_the_holder_recovers(service):
     service.add("b")
