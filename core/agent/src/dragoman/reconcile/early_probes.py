@@ -29,7 +29,8 @@ MAX_AGE: Final = 5.0
 """Seconds for which a result counts."""
 PROBES_PER_PARENT: Final = 9
 """As many as the budget of a second serves."""
-_POLL: Final = 0.025
+_POLL: Final = 0.1
+"""Seconds between two checks whether to give up. Each waiting prepare has this timer."""
 
 type Probe = Callable[[Callable[[], bool]], Awaitable[EarlyProbe | None]]
 """Probes on a thread. Its argument tells that thread whether to give up waiting for the budget."""
