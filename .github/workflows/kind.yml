@@ -22,9 +22,9 @@ jobs:
     runs-on: ubuntu-24.04  # has Docker, kubectl and Helm
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
         with: {persist-credentials: false}
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@d8cbb8045d7f43706b9177cceb36c1f91a6644d5  # v7.1.0
         with: {go-version: stable, cache: false}
       - name: Install kind
         run: go install sigs.k8s.io/kind@v0.33.0
@@ -49,7 +49,7 @@ jobs:
         run: |
           kind export logs --name dragoman "$RUNNER_TEMP/logs"
           kubectl describe pods --all-namespaces
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9  # v7.0.2
         if: failure()
         with:
           name: kind-logs

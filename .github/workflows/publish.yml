@@ -16,9 +16,9 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
         with: {persist-credentials: false}
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@6d4fd22b20465ccc0f7354476588e8df7c9ca0e0  # v7.1.0
         with: {python-version-file: .python-version}
       - name: Install tox, buildah, and the emulator that builds and checks the arm64 image
         run: |
@@ -31,7 +31,7 @@ jobs:
           --tag "$GITHUB_REF_NAME" --repository "ghcr.io/${GITHUB_REPOSITORY,,}" --base docker.io/library/python:3.15-slim
           --arch amd64 --arch arm64
       - run: sudo chown --recursive "$USER" dist
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9  # v7.0.2
         with: {name: dist, path: dist, if-no-files-found: error}
 
   # The jobs that may publish run no code of this repository.
@@ -44,9 +44,9 @@ jobs:
     permissions:
       id-token: write  # PyPI's trusted publishing
     steps:
-      - uses: actions/download-artifact@v6
+      - uses: actions/download-artifact@9000827ccba6bdab643e8b6fd33ac0654aef8333  # v8.0.2
         with: {name: dist, path: dist}
-      - uses: pypa/gh-action-pypi-publish@release/v1
+      - uses: pypa/gh-action-pypi-publish@7245906fb61fa33a13554f9d5fb856fe61758086  # v1.14.3
         with:
           packages-dir: dist/packages
           skip-existing: true  # so that a run which stopped halfway can be repeated
@@ -60,7 +60,7 @@ jobs:
     env:
       TOKEN: ${{ github.token }}
     steps:
-      - uses: actions/download-artifact@v6
+      - uses: actions/download-artifact@9000827ccba6bdab643e8b6fd33ac0654aef8333  # v8.0.2
         with: {name: dist, path: dist}
       # As root, because Ubuntu restricts the user namespaces that buildah would need.
       - name: Push the images as one manifest list
@@ -86,7 +86,7 @@ jobs:
       GH_TOKEN: ${{ github.token }}
       GH_REPO: ${{ github.repository }}
     steps:
-      - uses: actions/download-artifact@v6
+      - uses: actions/download-artifact@9000827ccba6bdab643e8b6fd33ac0654aef8333  # v8.0.2
         with: {name: dist, path: dist}
       - name: Create the GitHub release with all files
         run: >-
