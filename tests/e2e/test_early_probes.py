@@ -6,7 +6,7 @@ import time
 
 import pytest
 
-from dragoman.reconcile.early_probes import MAX_AGE
+from dragoman.reconcile.addresses.early_probes import MAX_AGE
 from dragoman_network.translate import translate
 from dragoman_testkit import objects
 from tests.e2e.setups.wires import Wire

@@ -8,7 +8,7 @@ from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.claims.claim import Claim
 from dragoman.model.claims.closed_vlans import ClosedVlans
 from dragoman.model.claims.sandboxes import Sandbox
-from dragoman.reconcile.agent_parts import AgentParts
+from dragoman.reconcile.shared.agent_parts import AgentParts
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.namespace_access import NamespaceAccess
 

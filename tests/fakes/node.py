@@ -20,9 +20,9 @@ from dragoman.model.allocations.plan import Known
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.claims.claim import AllocationResult, Claim, Consumer, OpaqueConfig, PrepareAnswer
 from dragoman.model.claims.sandboxes import Sandbox
-from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.engine import Engine
-from dragoman.reconcile.status_queue import StatusQueue
+from dragoman.reconcile.shared.context import EngineContext
+from dragoman.reconcile.shared.status_queue import StatusQueue
 from dragoman_hookspecs import Device, Inventory
 from tests.fakes.agent_parts import IdleAgent
 from tests.fakes.clock import VirtualClock

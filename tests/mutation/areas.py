@@ -86,8 +86,8 @@ AREAS = {
     "failover": Area(
         sources=(
             *(f"dragoman/reconcile/addresses/roles/{name}.py" for name in ("state", "rules", "executor", "service")),
-            "dragoman/reconcile/taken_addresses.py",
-            "dragoman/reconcile/early_probes.py",
+            "dragoman/reconcile/addresses/taken_addresses.py",
+            "dragoman/reconcile/addresses/early_probes.py",
             "dragoman_addresses/pool/_reservation_rules.py",
             *(f"dragoman_addresses/controller/_failover/{name}.py" for name in ("rules", "facts")),
             *(f"dragoman_kit/pod/{name}.py" for name in ("_holders", "_arp_schedule")),

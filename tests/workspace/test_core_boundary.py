@@ -30,8 +30,8 @@ OTHER_MEANINGS = {
     ("model/claims/static_addresses.py", "vlan"): "the attribute",
     ("model/claims/unenforced.py", "vlan"): "the common parameter",
     ("plugins/importing.py", "vlan"): "the common parameter",
-    ("reconcile/early_probes.py", "vlan"): "the common parameter, and the attribute",
-    ("reconcile/tag_filters.py", "vlan"): "the common parameter, and the attribute",
+    ("reconcile/addresses/early_probes.py", "vlan"): "the common parameter, and the attribute",
+    ("reconcile/links/tag_filters.py", "vlan"): "the common parameter, and the attribute",
     ("reload/fragments/fragment.py", "vlan"): "the common parameter",
     ("reload/fragments/placement.py", "vlan"): "the common parameter",
 }

@@ -25,9 +25,9 @@ from dragoman.model.claims.parameters import Kind
 from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.plugins import Sections, contexts, load_descriptors
 from dragoman.plugins.hooks import Hooks
-from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.engine import Engine
-from dragoman.reconcile.status_queue import StatusQueue
+from dragoman.reconcile.shared.context import EngineContext
+from dragoman.reconcile.shared.status_queue import StatusQueue
 from dragoman_hookspecs import (
     COMMON_PARAMETERS,
     AttachDevice,

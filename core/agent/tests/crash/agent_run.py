@@ -16,9 +16,9 @@ from dragoman.model.claims.parameters import Kind
 from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.model.errors import Unavailable
 from dragoman.plugins import PluginSet, Sections, contexts, load_descriptors
-from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.engine import Engine
-from dragoman.reconcile.status_queue import StatusQueue
+from dragoman.reconcile.shared.context import EngineContext
+from dragoman.reconcile.shared.status_queue import StatusQueue
 from dragoman.settings import Limits
 from dragoman.upgrade.coordinator import Handover
 from dragoman.upgrade.gate import Gate

@@ -7,7 +7,7 @@ from dragoman.devices.slices.controller import SlicePublisher
 from dragoman.kube.claims.reader import ClaimReader
 from dragoman.kube.claims.status import StatusWriter
 from dragoman.kube.events import EventWriter
-from dragoman.reconcile.ports import ClaimSource, ClaimStatusSink, EventSink
+from dragoman.reconcile.shared.ports import ClaimSource, ClaimStatusSink, EventSink
 
 _READER: type[ClaimSource] = ClaimReader
 _STATUS: type[ClaimStatusSink] = StatusWriter

@@ -9,8 +9,8 @@ from dragoman.kube.claims.reader import ClaimReader
 from dragoman.kube.claims.status import StatusWriter
 from dragoman.kube.conditions import TransitionTimes
 from dragoman.model.claims.status import ClaimStatus
-from dragoman.reconcile.status_check import StatusCheck
-from dragoman.reconcile.status_queue import StatusQueue
+from dragoman.reconcile.periodic.status_check import StatusCheck
+from dragoman.reconcile.shared.status_queue import StatusQueue
 from tests.fakes.agent_parts import IdleAgent
 
 from .statusclaims import DRIVER, device, make_claim, result

@@ -8,7 +8,7 @@ from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.client.versions import Versions
 from dragoman.kube.conditions import TransitionTimes
 from dragoman.model.claims.status import ClaimStatus
-from dragoman.reconcile.status_queue import StatusQueue
+from dragoman.reconcile.shared.status_queue import StatusQueue
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests.fakes.clock import VirtualClock
 

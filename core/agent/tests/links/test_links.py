@@ -7,7 +7,7 @@ from collections.abc import Iterator
 import pytest
 
 from dragoman.linux.links import HostLinks
-from dragoman.reconcile.ports import Links
+from dragoman.reconcile.shared.ports import Links
 from dragoman_hookspecs import DeviceError, ForeignLink, Link, LinkMissing, Netns, Parameters
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.pod import move_in

@@ -8,7 +8,7 @@ from typing import Any
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.claims.claim import Claim
 from dragoman.model.claims.sandboxes import Sandbox
-from dragoman.reconcile.status_queue import UNATTACHED_DELAY
+from dragoman.reconcile.shared.status_queue import UNATTACHED_DELAY
 from tests.fakes.node import FakeNode
 
 

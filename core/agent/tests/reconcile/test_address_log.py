@@ -10,7 +10,7 @@ from loguru import logger
 from dragoman import logs
 from dragoman.ledger.ledger import Ledger
 from dragoman.model.claims.claim import Consumer
-from dragoman.reconcile.address_log import AddressLog
+from dragoman.reconcile.addresses.address_log import AddressLog
 from dragoman_hookspecs import (
     AddressRole,
     AssignedAddresses,
@@ -145,7 +145,7 @@ async def test_a_full_disk_costs_no_line(node, records):
     node.is_disk_full = True
 
     for _ in range(2):
-        node.context.address_log.update(claim.uid)
+        node.engine.address_log.update(claim.uid)
 
     assert changes(records) == [GETS, LOSES]
 
@@ -219,7 +219,7 @@ async def test_only_an_active_link_has_its_address(node, records, roles, expecte
     claim, _ = await start_pod(node)
     (attachment,) = node.ledger.attachments()
     node.ledger.put_attachments([replace(attachment, attached=replace(LINK, ips=()))])
-    node.context.address_log.update(claim.uid)
+    node.engine.address_log.update(claim.uid)
     node.ledger.put_attachments([attachment])
     records.clear()
 
@@ -234,7 +234,7 @@ async def test_the_target_of_a_migration_takes_its_address_over_once(node, recor
     claim, _ = await start_pod(node)
     (attachment,) = node.ledger.attachments()
     node.ledger.put_attachments([replace(attachment, attached=replace(LINK, ips=()))])
-    log = node.context.address_log
+    log = node.engine.address_log
     log.update(claim.uid)
     records.clear()
 

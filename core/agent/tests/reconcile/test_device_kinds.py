@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from dragoman.model.errors import ClaimInUse
-from dragoman.reconcile.verifier import INTERVAL
+from dragoman.reconcile.periodic.verifier import INTERVAL
 from dragoman_hookspecs import Attached, AttachPending, DeviceError, Verified
 
 from .cardworld import TARGETS, Card, specs

@@ -7,7 +7,7 @@ import pytest
 
 from dragoman.model.allocations.records import AllocationKey, AllocationRow, ClaimRef
 from dragoman.model.allocations.states import AllocationState
-from dragoman.reconcile.early_probes import MAX_AGE, PROBES_PER_PARENT, EarlyProbes
+from dragoman.reconcile.addresses.early_probes import MAX_AGE, PROBES_PER_PARENT, EarlyProbes
 from dragoman_hookspecs import AssignedAddresses, Device, DeviceError, EarlyProbe, Safeguards
 from tests.fakes.clock import VirtualClock
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman.reconcile.rebuild import CALL_TIMEOUT
+from dragoman.reconcile.recovery.rebuild import CALL_TIMEOUT
 
 from .addressworld import DEVICES, World
 

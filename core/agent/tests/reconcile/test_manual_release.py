@@ -7,8 +7,8 @@ import pytest
 
 from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman.model.errors import ClaimInUse
-from dragoman.reconcile.claims import AmbiguousClaim, Released, Taken
-from dragoman.reconcile.status_queue import WRITE_DELAY
+from dragoman.reconcile.kubelet_calls.claims import AmbiguousClaim, Released, Taken
+from dragoman.reconcile.shared.status_queue import WRITE_DELAY
 from dragoman_hookspecs import DeviceError
 from tests.fakes.node import FakeNode
 

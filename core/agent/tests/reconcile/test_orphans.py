@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from dragoman.model.claims.claim import PodDevice
-from dragoman.reconcile.sweep import Sweeper
+from dragoman.reconcile.periodic.sweep import Sweeper
 from dragoman_hookspecs import DeviceError
 from tests.fakes.node import DRIVER, POOL, FakeNode
 

@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 from dragoman.model.allocations.states import AllocationState
-from dragoman.reconcile.sweep import Sweeper
+from dragoman.reconcile.periodic.sweep import Sweeper
 from dragoman.reconcile.worker import LAST_RETRY
 from dragoman_hookspecs import DeviceError
 from tests.fakes.node import FakeNode

@@ -2,7 +2,7 @@
 
 import asyncio
 
-from dragoman.reconcile.rebuild import CALL_TIMEOUT, RUNTIME_TIMEOUT
+from dragoman.reconcile.recovery.rebuild import CALL_TIMEOUT, RUNTIME_TIMEOUT
 from tests.fakes.node import FakeNode
 
 from .rebuildworld import attached, begin, is_empty, prepared, rows

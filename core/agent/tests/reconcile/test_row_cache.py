@@ -1,4 +1,4 @@
-from dragoman.reconcile.row_cache import RowCache
+from dragoman.reconcile.shared.row_cache import RowCache
 
 
 async def test_values_follow_the_ledger_and_only_changed_claims_are_computed_again(node):

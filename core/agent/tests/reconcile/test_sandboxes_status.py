@@ -2,7 +2,7 @@
 
 import asyncio
 
-from dragoman.reconcile.status_queue import UNATTACHED_DELAY, WRITE_DELAY
+from dragoman.reconcile.shared.status_queue import UNATTACHED_DELAY, WRITE_DELAY
 from tests.fakes.node import FakeNode
 
 from .sandboxworld import BUDGET, prepared, run

@@ -8,7 +8,7 @@ import pytest
 from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.claims.status import ClaimStatus
 from dragoman.model.errors import NotKept, Unavailable
-from dragoman.reconcile.status_queue import WRITE_DELAY, StatusQueue
+from dragoman.reconcile.shared.status_queue import WRITE_DELAY, StatusQueue
 from tests.fakes.clock import VirtualClock
 
 

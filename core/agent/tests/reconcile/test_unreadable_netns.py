@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 import pytest
 
-from dragoman.reconcile.sweep import Sweeper
+from dragoman.reconcile.periodic.sweep import Sweeper
 from dragoman_hookspecs import DeviceError, Netns
 from tests.fakes.links import MemoryLinks
 from tests.fakes.node import FakeNode

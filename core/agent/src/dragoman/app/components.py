@@ -36,11 +36,11 @@ from dragoman.model.errors import Unavailable
 from dragoman.nri.plugin import NriPlugin
 from dragoman.plugins import PluginSet, blocked
 from dragoman.plugins.hooks import Hooks
-from dragoman.reconcile.agent_parts import AgentParts
-from dragoman.reconcile.current_ledger import CurrentLedger
 from dragoman.reconcile.engine import Engine
 from dragoman.reconcile.ledger_check.runner import LedgerCheckRunner
 from dragoman.reconcile.pod_reports import PodReports
+from dragoman.reconcile.shared.agent_parts import AgentParts
+from dragoman.reconcile.shared.current_ledger import CurrentLedger
 from dragoman.reload.apply import apply_sections
 from dragoman.reload.closed_networks import ClosedNetworks
 from dragoman.reload.fragment_watcher import Fragments

@@ -18,7 +18,7 @@ from dragoman.model.allocations.plan import ClassRefusal
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.devices.host_links import Topology
 from dragoman.plugins.hooks import Hooks
-from dragoman.reconcile.current_ledger import CurrentLedger
+from dragoman.reconcile.shared.current_ledger import CurrentLedger
 from dragoman.reload.late_managers import LateManagers
 from dragoman.reload.live_settings import LiveSettings
 from dragoman_hookspecs import Allocation, Inventory, Taint

@@ -22,7 +22,7 @@ from dragoman.kube.client.continuity import Continuity
 from dragoman.kube.client.rest import KubeClient
 from dragoman.plugins import PluginSet, Sections, blocked
 from dragoman.plugins.sections import section_path
-from dragoman.reconcile.current_ledger import DriverChanged
+from dragoman.reconcile.shared.current_ledger import DriverChanged
 from dragoman.reload.fragment_watcher import saved_extension
 from dragoman.reload.kept_sections import KeptSections
 from dragoman.reload.live_settings import LiveSettings

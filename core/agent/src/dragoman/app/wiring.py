@@ -20,10 +20,10 @@ from dragoman.plugins import PluginSet, PluginStatus, contexts, known_managers, 
 from dragoman.plugins.catalog import LONG_TIMEOUT, is_named
 from dragoman.plugins.hooks import Hooks
 from dragoman.plugins.sections import Sections
-from dragoman.reconcile.agent_parts import AgentParts
-from dragoman.reconcile.context import EngineContext
-from dragoman.reconcile.ports import EventSink
-from dragoman.reconcile.status_queue import StatusQueue
+from dragoman.reconcile.shared.agent_parts import AgentParts
+from dragoman.reconcile.shared.context import EngineContext
+from dragoman.reconcile.shared.ports import EventSink
+from dragoman.reconcile.shared.status_queue import StatusQueue
 from dragoman.settings import Settings
 from dragoman_hookspecs import Context, HostPaths
 

@@ -17,7 +17,7 @@ from dragoman_kit.pod._asking import (
 
 
 class HostAsker:
-    """Implements ``reconcile.ports.Asker``."""
+    """Implements ``reconcile.shared.ports.Asker``."""
 
     room = staticmethod(periodic_room)
 

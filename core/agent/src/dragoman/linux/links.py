@@ -49,7 +49,7 @@ _NS_GET_USERNS = 0xB701
 
 
 class HostLinks:
-    """Implements ``reconcile.ports.Links``.
+    """Implements ``reconcile.shared.ports.Links``.
 
     It has its own daemon threads, so a hanging hook cannot block them and a hanging call cannot keep the process alive.
     They run in the process's initial network namespace.

@@ -26,8 +26,8 @@ from dragoman.model.allocations.records import AllocationRow, AttachmentRow, are
 from dragoman.model.allocations.states import AttachmentState
 from dragoman.model.claims.claim import Claim
 from dragoman.model.claims.parameters import class_entries
-from dragoman.reconcile import returning
-from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.links import returning
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman_hookspecs import DragomanError
 from dragoman_kit.namespace_access import NamespaceAccess
 

@@ -21,22 +21,14 @@ from loguru import logger
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AttachmentState
 from dragoman.model.claims import runtimes
-from dragoman.model.claims.addresses import may_be_elsewhere, once_used
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import as_prepared
 from dragoman.plugins.hooks import PluginMissing
-from dragoman.reconcile import (
-    access,
-    carrier_wait,
-    link_steps,
-    pod_forwarding,
-    returning,
-    routers,
-    tag_filters,
-)
-from dragoman.reconcile.addresses import migration_targets, role_steps
-from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile import access
+from dragoman.reconcile.addresses import attaching
 from dragoman.reconcile.decide import Presence
+from dragoman.reconcile.links import carrier_wait, link_steps, pod_forwarding, returning, tag_filters
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman_hookspecs import (
     AttachPending,
     ContainerEdits,
@@ -48,7 +40,6 @@ from dragoman_hookspecs import (
     Netns,
     Prepared,
     ProbeAttempt,
-    Record,
 )
 
 
@@ -83,17 +74,14 @@ async def attach(
             raise result
     snapshot = next((result for result in results if isinstance(result, dict)), None)  # the checks return None
 
-    router = await routers.of_pod(context, row, sandbox)
-    row = await role_steps.before_attach(context, row)
+    row, router = await attaching.before_attach(context, row, sandbox)
 
     # Store the ATTACHING row before anything changes, so that a detach can undo whatever follows.
     attachment = AttachmentRow.of(row.key, sandbox, netns, snapshot)
     attachment = await link_steps.plan(context, row, attachment, routed=router.routed_to(row.key) if router else ())
     context.ledger.put_attachments([attachment])
     await pod_forwarding.turn_off_ipv6(context, row, attachment)
-    if router:
-        await routers.close_cluster(context, row, attachment, router)
-    await migration_targets.mute(context, row, attachment)
+    await attaching.before_move(context, row, attachment, router)
     await carrier_wait.before_move(context, row, sandbox, probe.early)
     await tag_filters.before_move(context, row, attachment)
     await link_steps.run(context, "before_attach", row, attachment)
@@ -118,12 +106,9 @@ async def _finish_attach(
 
     attached = attachment.attached  # the manager's result, if an earlier call got that far
     if attached is None:
-        probing = _with_probe(record, probe) if _may_probe(context, row, sandbox) else _without_probe(record)
-        if row.is_muted:
-            probing = replace(probing, safeguards=replace(probing.safeguards, muted=True))
-        request = context.with_siblings(row, probing)
+        request = context.with_siblings(row, attaching.with_safeguards(context, row, sandbox, record, probe))
         attached = await context.hooks.attach_device(row.manager, request, netns, attachment.pod_name)
-        await role_steps.after_move(context, row, attachment, attached.interface)
+        await attaching.after_move(context, row, attachment, attached.interface)
         await tag_filters.after_move(context, row, attachment)
     if attachment.inherits_forwarding is None:
         was_on = await pod_forwarding.turn_off_ipv4(context, row, attachment, attached.interface)
@@ -140,34 +125,8 @@ async def _finish_attach(
         await link_steps.run(context, "after_attach", row, attachment)
 
     context.ledger.put_attachments([replace(attachment, state=AttachmentState.ATTACHED)])
-    _record_first_use(context, row)
-    role_steps.after_attach(context, row, attachment)
+    attaching.after_attach(context, row, attachment)
     _log(row, sandbox, f"is in {sandbox}" + (f" as {attached.interface}" if attached.interface else ""))
-
-
-def _record_first_use(context: EngineContext, row: AllocationRow) -> None:
-    """Store that a link has had addresses that outlast its pod. That costs one fsync in the life of those addresses."""
-    row = context.ledger.latest(row)
-    if row.addresses and row.addresses.is_mac_unproven:
-        context.ledger.put_allocations([replace(row, addresses=once_used(row.addresses))])
-
-
-def _may_probe(context: EngineContext, row: AllocationRow, sandbox: Sandbox) -> bool:
-    """Return False for a link that has its addresses already, in a running pod or a migrating guest."""
-    if row.safeguards is None:
-        return True
-    return not (may_be_elsewhere(row.addresses) or returning.has_had(context, row, sandbox.id))
-
-
-def _with_probe(record: Record, attempt: ProbeAttempt) -> Record:
-    if not record.safeguards.probe:
-        return record
-    return replace(record, safeguards=replace(record.safeguards, attempt=attempt))
-
-
-def _without_probe(record: Record) -> Record:
-    allocation = replace(record.allocation, parameters=replace(record.allocation.parameters, detect_conflicts=False))
-    return replace(record, allocation=allocation, safeguards=replace(record.safeguards, probe=False))
 
 
 async def _check_names(context: EngineContext, claim_uid: str, sandbox: Sandbox, netns: Netns) -> None:
@@ -200,7 +159,7 @@ async def presence(context: EngineContext, row: AllocationRow, attachment: Attac
     _netns(context, attachment.sandbox)  # raises if the namespace is hidden
     # Hold the namespace again, because a restart of the agent has released it.
     context.links.held_namespaces.hold(row.key, attachment.netns)
-    _record_first_use(context, row)  # An earlier release has attached the link, or the ledger was rebuilt.
+    attaching.record_first_use(context, row)  # An earlier release has attached the link, or the ledger was rebuilt.
     if not isinstance(row.target, Link):
         return Presence.PRESENT  # only its manager can tell
 

@@ -24,8 +24,8 @@ from dragoman.model.allocations.records import AllocationKey, AllocationRow, Att
 from dragoman.model.claims.claim import PreparedDevice, base_request
 from dragoman.model.claims.status import ClaimStatus
 from dragoman.plugins.hooks import PluginMissing
-from dragoman.reconcile import link_steps
-from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.links import link_steps
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman_hookspecs import ContainerEdits, DeviceDescription, Link, Metadata, MetadataDevice, NetworkData, Record
 
 _NO_EDITS = ContainerEdits()

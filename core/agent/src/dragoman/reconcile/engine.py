@@ -10,18 +10,21 @@ from collections.abc import Callable, Sequence
 
 from dragoman.aio.tasks import Work
 from dragoman.model.allocations.descriptions import is_available
-from dragoman.model.allocations.records import AllocationKey
+from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.reconcile.addresses.address_log import AddressLog
+from dragoman.reconcile.addresses.early_probes import EarlyProbes
 from dragoman.reconcile.addresses.holder_watcher import HolderWatcher
+from dragoman.reconcile.addresses.migration_targets import MigrationTargets
 from dragoman.reconcile.addresses.roles.service import AddressRoles
-from dragoman.reconcile.claims import ClaimService
-from dragoman.reconcile.context import EngineContext
-from dragoman.reconcile.rebuild import LedgerRebuild
-from dragoman.reconcile.recovery import NodeRecovery
-from dragoman.reconcile.sandboxes import SandboxService
-from dragoman.reconcile.status_check import StatusCheck
-from dragoman.reconcile.sweep import Sweeper
-from dragoman.reconcile.verifier import Verifier
+from dragoman.reconcile.kubelet_calls.claims import ClaimService
+from dragoman.reconcile.periodic.status_check import StatusCheck
+from dragoman.reconcile.periodic.sweep import Sweeper
+from dragoman.reconcile.periodic.verifier import Verifier
+from dragoman.reconcile.recovery.rebuild import LedgerRebuild
+from dragoman.reconcile.recovery.restart import NodeRecovery
+from dragoman.reconcile.runtime_events.sandboxes import SandboxService
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman.reconcile.worker import Workers
 from dragoman_hookspecs import Link
 
@@ -31,13 +34,14 @@ class Engine:
 
     def __init__(self, context: EngineContext, *, orphan_grace: float) -> None:
         self.context = context
-        self.workers = Workers(context)
+        self.address_log = AddressLog(context.ledger, self._known_users)
+        self.workers = Workers(context, self.address_log, EarlyProbes(context.clock))
         self.sandboxes = SandboxService(context, self.workers)
-        self.verifier = Verifier(context, self.workers)
-        self.roles = AddressRoles(context, self.workers)
+        self.verifier = Verifier(context, self.workers, MigrationTargets(context, self.address_log))
+        self.roles = AddressRoles(context, self.workers, self.address_log)
         self.holders = HolderWatcher(context, self._holder_report_changed)
-        self.recovery = NodeRecovery(context, self.workers, self.verifier)
-        self.rebuild = LedgerRebuild(context, self.sandboxes, self.recovery)
+        self.recovery = NodeRecovery(context, self.workers, self.verifier, self.address_log)
+        self.rebuild = LedgerRebuild(context, self.sandboxes, self.recovery, self.address_log)
         self.claims = ClaimService(context, self.workers, self.rebuild)
         self.status_check = StatusCheck(context.status, context.claims, context.clock, context.agent.pod_reports)
         self.sweeper = Sweeper(context, self.workers, orphan_grace)
@@ -60,6 +64,9 @@ class Engine:
                 worker = self.workers[row.claim.uid]
                 worker.observer.invalidate_links(row.key)
                 worker.request()
+
+    def _known_users(self, row: AllocationRow) -> list[Sandbox] | None:
+        return self.context.users(row) if self.context.sandboxes.complete else None
 
     def _holder_report_changed(self, claim_uid: str, is_silent: bool) -> None:
         self.workers[claim_uid].reporter.write_status(at_once=is_silent)

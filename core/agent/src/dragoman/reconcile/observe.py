@@ -18,10 +18,10 @@ from dragoman.model.allocations.records import AllocationKey, AllocationRow, Att
 from dragoman.model.allocations.states import AttachmentState
 from dragoman.model.claims.claim import Claim
 from dragoman.model.claims.sandboxes import Sandbox
-from dragoman.reconcile import link_steps
-from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import ClaimState, DeviceState, Goal, Presence
 from dragoman.reconcile.describe import Files
+from dragoman.reconcile.links import link_steps
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman_hookspecs import ContainerEdits, DeviceError, Netns
 
 

@@ -18,9 +18,9 @@ from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.claims.status import ClaimStatus, Event
 from dragoman.model.errors import Failure, summarize
 from dragoman.reconcile import describe
-from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Action, Step
-from dragoman.reconcile.status_queue import UNATTACHED_DELAY, WRITE_DELAY
+from dragoman.reconcile.shared.context import EngineContext
+from dragoman.reconcile.shared.status_queue import UNATTACHED_DELAY, WRITE_DELAY
 from dragoman_hookspecs import AttachPending, Problem
 from dragoman_kit.networks import shares_vlans
 

@@ -22,12 +22,15 @@ from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import Claim
 from dragoman.model.claims.sandboxes import DeviceUse
 from dragoman.model.errors import ClaimInUse, Failure
-from dragoman.reconcile import access, allocation_steps, attachment_steps, carrier_wait, describe, link_steps
-from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile import access, allocation_steps, attachment_steps, describe
+from dragoman.reconcile.addresses.address_log import AddressLog
+from dragoman.reconcile.addresses.early_probes import EarlyProbes
+from dragoman.reconcile.addresses.taken_addresses import TakenAddresses
 from dragoman.reconcile.decide import Action, ClaimState, Goal, Presence, Step, next_step
+from dragoman.reconcile.links import carrier_wait, link_steps
 from dragoman.reconcile.observe import Observer
 from dragoman.reconcile.report import Reporter, drift_place
-from dragoman.reconcile.taken_addresses import TakenAddresses
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman_hookspecs import AttachPending, DeviceError, DragomanError, LinkMissing
 
 FIRST_RETRY, LAST_RETRY = 0.5, 10.0
@@ -77,7 +80,7 @@ class Worker:
         self._joinable: tuple[Request, asyncio.Task[Outcome]] | None = None
         """The last request and its task, which an equal request joins."""
         self._backoff = Backoff(FIRST_RETRY, LAST_RETRY)
-        self._taken_addresses = TakenAddresses(context)
+        self._taken_addresses = TakenAddresses(context, pool.early_probes, attachment_steps, allocation_steps.set_up)
         self.retry: asyncio.Task[None] | None = None
         """The timer that repeats a failed pass."""
         self.passes: dict[asyncio.Task[Outcome], Goal] = {}
@@ -135,7 +138,7 @@ class Worker:
         context = self._context
         while True:
             files = self.observer.files
-            context.address_log.update(self._uid, files.network_data if files else None)
+            self._pool.address_log.update(self._uid, files.network_data if files else None)
             state = self.observer.observe(request.goal, request.claim)
             step = next_step(state, outcome.failed)
             if step is None:
@@ -273,6 +276,7 @@ class Worker:
 
         try:
             edits = observer.writer_edits(row.key)
+            # This is ``attachment_steps.attach``, repeated if another machine has the link's address.
             await self._taken_addresses.attach(row, observer.sandbox, edits, check_names=not names_checked)
         except AttachPending:
             observer.record_pending(row.key, pending=True)
@@ -404,9 +408,11 @@ class Worker:
 class Workers(dict[str, Worker]):
     """The workers by claim UID. One is created on first use and removes itself when its claim has no rows."""
 
-    def __init__(self, context: EngineContext) -> None:
+    def __init__(self, context: EngineContext, address_log: AddressLog, early_probes: EarlyProbes) -> None:
         super().__init__()
         self._context = context
+        self.address_log = address_log
+        self.early_probes = early_probes
         self.draining = False
         """Whether the agent is stopping or handing over to another one, so that failed passes are not repeated."""
 

@@ -12,8 +12,8 @@ import msgspec
 
 from dragoman.model.causes import facts_of
 from dragoman.model.packages import package_note
-from dragoman.reconcile import reallocated
 from dragoman.reconcile.engine import Engine
+from dragoman.reconcile.shared import reallocated
 from dragoman_kit.reports import Facts, ReportedProblem
 from dragoman_kit.wording import some
 

@@ -21,8 +21,8 @@ from dragoman.model.allocations.descriptions import is_available
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.claims.status import Event
-from dragoman.reconcile import link_steps
 from dragoman.reconcile.engine import CurrentEngine
+from dragoman.reconcile.links import link_steps
 from dragoman.status.overwritten_variables import RequestVariables, overwritten
 from dragoman_hookspecs import DragomanError, JsonObject, api_path
 from dragoman_kit import device_nodes

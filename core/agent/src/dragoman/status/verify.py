@@ -21,7 +21,7 @@ from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import ClaimRef, StatusEntry
 from dragoman.model.claims.sandboxes import Sandbox
-from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman.status.views import VerifiedRow, VerifyResult
 from dragoman_hookspecs import Attached, DragomanError, Link, Verified
 

@@ -32,7 +32,7 @@ class RunningSandbox:
     """Its pod has yet to be looked up, or the API server has not shown it."""
     access_cache: AccessCache = field(default_factory=AccessCache)
     awaited_carriers: set[AllocationKey] = field(default_factory=set)
-    """The links whose carrier its containers wait for. See ``reconcile.carrier_wait``."""
+    """The links whose carrier its containers wait for. See ``reconcile.links.carrier_wait``."""
     carrier_deadline: float | None = None
 
 

@@ -1,6 +1,6 @@
 """Rebuilds the rows of a lost ledger from the copies in the claims' status (see ``envelope``).
 
-This is the part without I/O. ``reconcile.rebuild`` reads the claims and looks for the links in their pods.
+This is the part without I/O. ``reconcile.recovery.rebuild`` reads the claims and looks for the links in their pods.
 
 A *result* is one device in the claim's allocation, and an *entry* is that device's item in ``status.devices``.
 """

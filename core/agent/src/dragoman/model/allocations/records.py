@@ -115,7 +115,7 @@ class AllocationRow:
     new_share_id: str = ""
     """The share's ID if the claim was allocated anew. The key keeps the first, from which tags and CDI names come."""
     lost_from: FormerAttachment | None = None
-    """The last sandbox that the device has left while that sandbox was running. See ``reconcile.returning``."""
+    """The last sandbox that the device has left while that sandbox was running. See ``reconcile.links.returning``."""
     joined_requests: tuple[str, ...] = ()
     """The claim's other requests that get this link, and have no row. See the kit's ``shared_links``."""
     admitted_pods: AdmittedPods | None = None

@@ -2,7 +2,7 @@
 
 A plugin acts on a link if the parameter ``linkPlugins`` names it, or if its descriptor has ``all_links``. A *step* is
 one of its hooks around an attach or detach. A *sweep* lets it remove what it left behind for links that are gone.
-``reconcile.link_steps`` decides when each is called.
+``reconcile.links.link_steps`` decides when each is called.
 
 In this module, ``plugin`` is a link plugin's descriptor, and ``calls`` is the ``PluginCalls`` that runs its hooks.
 ``calls.plugin`` is the loaded plugin, with its status. ``named`` are the plugin types in a link's ``linkPlugins``.

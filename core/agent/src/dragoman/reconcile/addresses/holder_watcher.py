@@ -13,11 +13,11 @@ from typing import Final
 from loguru import logger
 
 from dragoman.model.allocations.records import AllocationRow
+from dragoman.reconcile.addresses.early_probes import wire_of
 from dragoman.reconcile.addresses.holder_rounds import ROUND_SECONDS, Announcer, Replies, Rounds
 from dragoman.reconcile.addresses.holder_watch import HOLDER_SECONDS, Question, Standby
-from dragoman.reconcile.context import EngineContext
-from dragoman.reconcile.early_probes import wire_of
-from dragoman.reconcile.row_cache import RowCache
+from dragoman.reconcile.shared.context import EngineContext
+from dragoman.reconcile.shared.row_cache import RowCache
 from dragoman_hookspecs import AddressHolder, AddressLease, AddressRole, DeviceError, Link
 from dragoman_kit import pod
 from dragoman_kit.claims import HolderReport

@@ -9,7 +9,8 @@ from loguru import logger
 
 from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow
 from dragoman.model.claims.status import Event
-from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.addresses.address_log import AddressLog
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman_hookspecs import DeviceError, Link
 
 
@@ -34,8 +35,9 @@ class MigrationTargets:
     Which links are muted is not stored. So after a restart, the agent unmutes every active link once more.
     """
 
-    def __init__(self, context: EngineContext) -> None:
+    def __init__(self, context: EngineContext, address_log: AddressLog) -> None:
         self._context = context
+        self._address_log = address_log
         self._unmuted: dict[AllocationKey, AttachmentRow] = {}
         """The attachment in which each link was unmuted. In a new attachment it may be muted again."""
         self._failing: set[AllocationKey] = set()
@@ -65,7 +67,7 @@ class MigrationTargets:
             self._failing.add(row.key)
         else:
             self._unmuted[row.key] = attachment
-            self._context.address_log.took_over(row)
+            self._address_log.took_over(row)
 
 
 def _is_migration_target(row: AllocationRow) -> bool:

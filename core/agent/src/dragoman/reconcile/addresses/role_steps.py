@@ -10,7 +10,7 @@ from loguru import logger
 
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.claims.status import Event
-from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman_hookspecs import AddressRole, Link
 
 
@@ -48,12 +48,6 @@ async def before_attach(context: EngineContext, row: AllocationRow) -> Allocatio
     context.ledger.put_allocations([row])
     await context.ledger.flush()
     return row
-
-
-async def after_move(context: EngineContext, row: AllocationRow, attachment: AttachmentRow, interface: str) -> None:
-    """Mute a link before its containers start, in case its manager has ignored ``Safeguards.muted``."""
-    if row.is_muted:
-        await context.links.mute(attachment.netns, interface, stands_by=row.role is AddressRole.STANDBY)
 
 
 def after_attach(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:

@@ -32,7 +32,7 @@ from dragoman.reconcile.decide import Goal
 from dragoman.reconcile.engine import Engine
 from dragoman.reconcile.ledger_check.pods import ReadAddresses, UnrecordedAddresses
 from dragoman.reconcile.ledger_check.rows import RowCorrector, has_other_consumers
-from dragoman.reconcile.rebuild import CALL_TIMEOUT
+from dragoman.reconcile.recovery.rebuild import CALL_TIMEOUT
 from dragoman.reconcile.worker import Request
 from dragoman_hookspecs import DragomanError
 from dragoman_kit import titles

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from loguru import logger
 
 from dragoman.model.claims.sandboxes import Sandbox
-from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman_hookspecs import DeviceError, Netns
 from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink, step

@@ -23,10 +23,10 @@ from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.claims.addresses import once_used
 from dragoman.model.claims.claim import Claim
 from dragoman.model.claims.sandboxes import Sandbox
-from dragoman.reconcile import rebuild
 from dragoman.reconcile.decide import Goal
 from dragoman.reconcile.engine import Engine
 from dragoman.reconcile.ledger_check.pods import hosts, namespace_of
+from dragoman.reconcile.recovery import rebuild
 from dragoman.reconcile.worker import Request
 from dragoman_hookspecs import AssignedAddresses, DeviceError, Link
 

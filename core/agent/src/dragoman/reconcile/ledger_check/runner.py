@@ -7,10 +7,10 @@ from loguru import logger
 from dragoman.kube.claims.node_claims import NodeClaimReader
 from dragoman.model.claims.claim import Claim
 from dragoman.plugins.hooks.addresses import AddressHooks
-from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.engine import CurrentEngine
 from dragoman.reconcile.ledger_check.check import LedgerCheck
 from dragoman.reconcile.ledger_check.pods import read_addresses
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman_hookspecs import DeviceError, Link
 from dragoman_kit.host import created_links, identity
 from dragoman_kit.netlink import Netlink, step

@@ -27,7 +27,7 @@ from dragoman.model.claims.status import Event, Subject
 from dragoman.model.errors import Unavailable
 from dragoman.model.handover import State
 from dragoman.model.problems import BlockingProblem
-from dragoman.reconcile.ports import EventSink
+from dragoman.reconcile.shared.ports import EventSink
 from dragoman.reload.node_config.client import PATH
 from dragoman.settings.kinds import NODE_CONFIG
 from dragoman.status.api_objects import Condition, Config, ConfigStatus, DeviceCauses, DeviceCounts, condition

@@ -15,11 +15,12 @@ from loguru import logger
 from dragoman.aio.wakeup import Wakeup
 from dragoman.ledger.ledger import LedgerError
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
-from dragoman.reconcile import link_steps
 from dragoman.reconcile.addresses import role_steps
+from dragoman.reconcile.addresses.address_log import AddressLog
 from dragoman.reconcile.addresses.roles.rules import Step, next_step
 from dragoman.reconcile.addresses.roles.state import LinkState, Phase
-from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.links import link_steps
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman_hookspecs import AddressLease, AddressRole, DragomanError, Link, Netns
 
 RETRY: Final = 0.5
@@ -69,9 +70,15 @@ class Executor:
     """Brings one link to the role that its provider wants. ``on_store`` is called after each change of its rows."""
 
     def __init__(
-        self, context: EngineContext, workers: Workers, row: AllocationRow, on_store: Callable[[], None]
+        self,
+        context: EngineContext,
+        workers: Workers,
+        address_log: AddressLog,
+        row: AllocationRow,
+        on_store: Callable[[], None],
     ) -> None:
         self._context = context
+        self._address_log = address_log
         self._workers = workers
         self._on_store = on_store
         self.lease = AddressLease.of(context.record(row).allocation)
@@ -328,7 +335,7 @@ class Executor:
 
     def _update_status(self) -> None:
         uid = self.link.row.claim.uid
-        self._context.address_log.update(uid)
+        self._address_log.update(uid)
         self._workers.request([uid])
 
     def _warn_once(self, message: str, error: Exception | None = None) -> bool:

@@ -14,10 +14,11 @@ from dragoman.aio.wakeup import Wakeup
 from dragoman.ledger.ledger import LedgerError
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.reconcile.addresses import role_steps
+from dragoman.reconcile.addresses.address_log import AddressLog
 from dragoman.reconcile.addresses.roles.executor import Executor, Workers
 from dragoman.reconcile.addresses.roles.state import Phase
-from dragoman.reconcile.context import EngineContext
-from dragoman.reconcile.row_cache import RowCache
+from dragoman.reconcile.shared.context import EngineContext
+from dragoman.reconcile.shared.row_cache import RowCache
 from dragoman_hookspecs import AddressLease, DeviceError, Link, Record
 
 INTERVAL: Final = 3.0
@@ -29,8 +30,9 @@ _EVENT_PAUSE: Final = 0.02
 class AddressRoles:
     """The links that have a role. A node without such a link does nothing after its start."""
 
-    def __init__(self, context: EngineContext, workers: Workers) -> None:
+    def __init__(self, context: EngineContext, workers: Workers, address_log: AddressLog) -> None:
         self._context = context
+        self._address_log = address_log
         self._workers = workers
         self._executors: dict[AllocationKey, Executor] = {}
         self._attached = RowCache(context.ledger, self._attached_record)
@@ -89,7 +91,7 @@ class AddressRoles:
             if row.key in self._executors or not row.serves_pods:
                 continue
             if row.role or (changed and _may_get_role(row) and self._lease_id(row) in changed):
-                self._executors[row.key] = Executor(context, self._workers, row, self._note_store)
+                self._executors[row.key] = Executor(context, self._workers, self._address_log, row, self._note_store)
                 self._executors[row.key].observe()
                 new.append(row.key)
         return new

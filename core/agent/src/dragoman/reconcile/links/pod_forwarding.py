@@ -10,8 +10,8 @@ from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.claims import forwarding
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.errors import Refused, Unavailable
-from dragoman.reconcile import returning
-from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.links import returning
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman_hookspecs import JsonObject, Link
 
 

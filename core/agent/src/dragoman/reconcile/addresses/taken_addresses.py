@@ -14,17 +14,18 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from functools import partial
 from ipaddress import ip_interface
-from typing import Final
+from typing import Final, Protocol
 
 from loguru import logger
 
-from dragoman.model.allocations.records import AllocationKey, AllocationRow
+from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow
 from dragoman.model.allocations.safeguards import probe_attempt
 from dragoman.model.claims.addresses import may_be_elsewhere
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.claims.status import Event
-from dragoman.reconcile import allocation_steps, attachment_steps
-from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.addresses import assignment
+from dragoman.reconcile.addresses.early_probes import EarlyProbes
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman_hookspecs import (
     AddressConflict,
     AttachPending,
@@ -33,6 +34,7 @@ from dragoman_hookspecs import (
     DragomanError,
     Link,
     LinkMissing,
+    ProbeAttempt,
     ProbeUnfinished,
 )
 from dragoman_kit.json_access import text_at
@@ -46,6 +48,20 @@ PROBE_INTERVAL: Final = 5.0
 """The least seconds between two probes for an address in conflict, so that one short outage cannot hide its machine."""
 
 _NO_OTHER = "and the pod gets no other"
+
+
+class AttachmentSteps(Protocol):
+    """The loop's module ``attachment_steps``, which imports this package."""
+
+    async def attach(
+        self, context: EngineContext, row: AllocationRow, sandbox: Sandbox, probe: ProbeAttempt, *, check_names: bool
+    ) -> None:
+        """Attach a device to a sandbox."""
+
+    async def detach(
+        self, context: EngineContext, row: AllocationRow, attachment: AttachmentRow, writer_edits: ContainerEdits
+    ) -> None:
+        """Return a device to the host."""
 
 
 @dataclass(slots=True)
@@ -64,8 +80,13 @@ class _Progress:
 class TakenAddresses:
     """Attaches the devices of one claim."""
 
-    def __init__(self, context: EngineContext) -> None:
+    def __init__(
+        self, context: EngineContext, early_probes: EarlyProbes, steps: AttachmentSteps, set_up: assignment.SetUp
+    ) -> None:
         self._context = context
+        self._early_probes = early_probes
+        self._steps = steps
+        self._set_up = set_up
         self._progress: dict[AllocationKey, _Progress] = {}
 
     async def probe_early(self, row: AllocationRow, gives_up: Callable[[], bool]) -> None:
@@ -78,7 +99,7 @@ class TakenAddresses:
         parameters = context.record(row).allocation.parameters
         probe = partial(context.links.probe_early, row.target, parameters, probe_attempt(row), row.addresses.gateways)
         try:
-            await context.early_probes.run(row, probe, gives_up)
+            await self._early_probes.run(row, probe, gives_up)
         except AddressConflict as conflict:
             progress.early_conflict = conflict
             ledger.put_allocations([replace(ledger.latest(row), conflicts=conflict.holders)])
@@ -104,7 +125,7 @@ class TakenAddresses:
                 ledger.put_allocations([row])
                 progress.silent_probes = 0
                 if attachment := ledger.attachment(row.key):
-                    await attachment_steps.detach(context, row, attachment, edits)
+                    await self._steps.detach(context, row, attachment, edits)
                 row = await self._replace(ledger.latest(row), sandbox, conflict, progress)
             else:
                 return
@@ -117,13 +138,12 @@ class TakenAddresses:
             progress.early_conflict = None
             raise conflict
 
-        early_probes = self._context.early_probes
         if row.conflicts:
             await self._attach_after_conflict(row, sandbox, progress, check_names=check_names)
         else:
-            attempt = replace(probe_attempt(row), early=early_probes.result(row))
-            await attachment_steps.attach(self._context, row, sandbox, attempt, check_names=check_names)
-        early_probes.attached(row)
+            attempt = replace(probe_attempt(row), early=self._early_probes.result(row))
+            await self._steps.attach(self._context, row, sandbox, attempt, check_names=check_names)
+        self._early_probes.attached(row)
 
     async def _attach_after_conflict(
         self, row: AllocationRow, sandbox: Sandbox, progress: _Progress, *, check_names: bool
@@ -140,7 +160,7 @@ class TakenAddresses:
 
         attempt = replace(probe_attempt(row), is_long=True, is_last=progress.silent_probes + 1 >= SILENT_PROBES)
         try:
-            await attachment_steps.attach(context, row, sandbox, attempt, check_names=check_names)
+            await self._steps.attach(context, row, sandbox, attempt, check_names=check_names)
         except ProbeUnfinished as error:
             progress.silent_probes += 1
             problem = f"{was_used}; the pod starts once {SILENT_PROBES} probes in a row get no answer"
@@ -210,7 +230,7 @@ class TakenAddresses:
         context = self._context
         # The class as it was allocated decides whether the pool still goes with this link.
         claim = await context.claims.read(row.claim)
-        assigned = await allocation_steps.assign_addresses(context, claim, row, taken)
+        assigned = await assignment.assign(context, claim, row, self._set_up, taken)
         if assigned.addresses == row.addresses:
             return row
 

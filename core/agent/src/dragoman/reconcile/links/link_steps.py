@@ -23,8 +23,8 @@ from dragoman.model.allocations.plan import PlannedDevice, UnusableClaim
 from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow, LinkPlan
 from dragoman.model.claims import link_plugins
 from dragoman.model.claims.status import Event
-from dragoman.reconcile import returning
-from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.links import returning
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman_hookspecs import (
     AdmitDevice,
     AttachLink,

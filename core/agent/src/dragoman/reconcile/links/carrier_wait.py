@@ -11,7 +11,7 @@ from loguru import logger
 
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.claims.sandboxes import Sandbox
-from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman_hookspecs import DeviceError, EarlyProbe, Link
 
 TIMEOUT: Final = 8.0

@@ -14,8 +14,8 @@ from dragoman.model.allocations import reallocation
 from dragoman.model.allocations.records import AllocationRow, are_prepared
 from dragoman.model.claims.claim import Claim
 from dragoman.model.errors import Unavailable
-from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Goal
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman.reconcile.worker import Request, Workers
 
 MIN_INTERVAL, MAX_INTERVAL = 1.0, 300.0

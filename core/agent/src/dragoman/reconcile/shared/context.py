@@ -22,13 +22,11 @@ from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import Topology, conflict, needs_topology
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced
 from dragoman.plugins.hooks import Hooks, LazyRecords, PluginMissing
-from dragoman.reconcile.address_log import AddressLog
-from dragoman.reconcile.agent_parts import AgentParts
-from dragoman.reconcile.early_probes import EarlyProbes
-from dragoman.reconcile.ports import CdiFiles, ClaimSource, EventSink, Links, NodeClaims, PodResources
-from dragoman.reconcile.reallocated import ReallocatedClaims
-from dragoman.reconcile.runtime_calls import RuntimeCalls
-from dragoman.reconcile.status_queue import StatusQueue
+from dragoman.reconcile.shared.agent_parts import AgentParts
+from dragoman.reconcile.shared.ports import CdiFiles, ClaimSource, EventSink, Links, NodeClaims, PodResources
+from dragoman.reconcile.shared.reallocated import ReallocatedClaims
+from dragoman.reconcile.shared.runtime_calls import RuntimeCalls
+from dragoman.reconcile.shared.status_queue import StatusQueue
 from dragoman_hookspecs import Device, DeviceError, Record
 from dragoman_kit import titles
 from dragoman_kit.claims import HolderReport
@@ -71,13 +69,8 @@ class EngineContext:
     holder_reports: dict[AllocationKey, HolderReport] = field(default_factory=dict)
     """What the standbys know of their holders, for the claims' status. See ``holder_watcher``."""
     reallocated: ReallocatedClaims = field(init=False)
-    address_log: AddressLog = field(init=False)
-    early_probes: EarlyProbes = field(init=False)
 
     def __post_init__(self) -> None:
-        log = AddressLog(self.ledger, lambda row: self.users(row) if self.sandboxes.complete else None)
-        object.__setattr__(self, "address_log", log)
-        object.__setattr__(self, "early_probes", EarlyProbes(self.clock))
         object.__setattr__(self, "reallocated", ReallocatedClaims(self.ledger))
 
     def kind(self, manager: str) -> Kind | None:

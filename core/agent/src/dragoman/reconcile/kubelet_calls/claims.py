@@ -45,12 +45,13 @@ from dragoman.model.allocations.records import AllocationRow, are_prepared
 from dragoman.model.claims.claim import Claim, ClaimRef, PrepareAnswer
 from dragoman.model.claims.status import ClaimStatus
 from dragoman.model.errors import Failure, Unavailable, summarize
-from dragoman.reconcile import access, describe, leftovers
-from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile import access, describe
 from dragoman.reconcile.decide import Action, Goal, Step
-from dragoman.reconcile.failed_prepares import FailedPrepares
-from dragoman.reconcile.holders import Holders
-from dragoman.reconcile.rebuild import LedgerRebuild
+from dragoman.reconcile.kubelet_calls import leftovers
+from dragoman.reconcile.kubelet_calls.failed_prepares import FailedPrepares
+from dragoman.reconcile.kubelet_calls.holders import Holders
+from dragoman.reconcile.recovery.rebuild import LedgerRebuild
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman.reconcile.worker import Outcome, Request, Workers
 from dragoman_hookspecs import DeviceError, DragomanError
 

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from dragoman.model.allocations.plan import PlannedDevice
 from dragoman.model.claims.claim import Claim
 from dragoman.model.claims.static_addresses import device_link, unapproved
-from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman_hookspecs import CheckAddresses, NetworkLink
 
 

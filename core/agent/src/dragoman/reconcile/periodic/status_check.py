@@ -10,9 +10,9 @@ from typing import Final
 from dragoman.aio.clock import Clock
 from dragoman.aio.work_queue import WorkQueue
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced
-from dragoman.reconcile.agent_parts import PodReports
-from dragoman.reconcile.ports import ClaimSource
-from dragoman.reconcile.status_queue import StatusQueue
+from dragoman.reconcile.shared.agent_parts import PodReports
+from dragoman.reconcile.shared.ports import ClaimSource
+from dragoman.reconcile.shared.status_queue import StatusQueue
 from dragoman_hookspecs import DragomanError
 
 _DELAY: Final = 5.0

@@ -13,7 +13,7 @@ from dragoman.aio.work_queue import WorkQueue
 from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.claims.status import ClaimStatus
 from dragoman.model.errors import Failure, NotKept, Unavailable
-from dragoman.reconcile.ports import ClaimStatusSink
+from dragoman.reconcile.shared.ports import ClaimStatusSink
 
 WRITE_DELAY = 0.2
 """Seconds before a write, so that changes in quick succession need one request."""

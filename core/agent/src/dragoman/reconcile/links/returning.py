@@ -25,7 +25,7 @@ from dragoman.model.allocations.hook_records import attachment_id
 from dragoman.model.allocations.records import AllocationRow, AttachmentKey, AttachmentRow, FormerAttachment
 from dragoman.model.allocations.states import AttachmentState
 from dragoman.plugins.hooks import PluginMissing
-from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman_hookspecs import Netns
 from dragoman_kit import files
 

@@ -13,8 +13,8 @@ from ipaddress import ip_network
 from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow
 from dragoman.model.claims import forwarding
 from dragoman.model.claims.sandboxes import Sandbox
-from dragoman.reconcile import pod_forwarding, returning
-from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.links import pod_forwarding, returning
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman_hookspecs import Link, Parameters, Safeguards
 
 

@@ -28,9 +28,9 @@ from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.model.claims.status import Event
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Unavailable
-from dragoman.reconcile import reallocated
-from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Action, Step
+from dragoman.reconcile.shared import reallocated
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman.reconcile.worker import Request, Workers
 from dragoman_hookspecs import DragomanError
 

@@ -22,11 +22,11 @@ from typing import NamedTuple
 from dragoman.aio.wakeup import Wakeup
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AttachmentState
-from dragoman.reconcile import link_steps
 from dragoman.reconcile.addresses.migration_targets import MigrationTargets
-from dragoman.reconcile.context import EngineContext
-from dragoman.reconcile.row_cache import RowCache
-from dragoman.reconcile.tag_filters import TagFilters
+from dragoman.reconcile.links import link_steps
+from dragoman.reconcile.links.tag_filters import TagFilters
+from dragoman.reconcile.shared.context import EngineContext
+from dragoman.reconcile.shared.row_cache import RowCache
 from dragoman.reconcile.worker import Workers
 from dragoman_hookspecs import DeviceError, DragomanError, LinkPlugin, Record
 
@@ -51,10 +51,10 @@ class Verifier:
     It takes no claim's lock, so a result may be out of date: it only warns, and marks devices as suspect.
     """
 
-    def __init__(self, context: EngineContext, workers: Workers) -> None:
+    def __init__(self, context: EngineContext, workers: Workers, migration_targets: MigrationTargets) -> None:
         self._context = context
         self._workers = workers
-        self._migration_targets = MigrationTargets(context)
+        self._migration_targets = migration_targets
         self.tag_filters = TagFilters(context)
         self._subjects: dict[str, RowCache[_Subject]] = {}
         """The devices to verify, by the type of their manager."""

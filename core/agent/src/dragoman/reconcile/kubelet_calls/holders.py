@@ -14,8 +14,8 @@ from dragoman.model.allocations.records import AllocationRow, are_prepared
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import Claim
 from dragoman.model.errors import Unavailable
-from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Goal
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman.reconcile.worker import Request, Workers
 from dragoman_hookspecs import DeviceError, DragomanError
 

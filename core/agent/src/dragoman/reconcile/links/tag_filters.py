@@ -21,9 +21,9 @@ from dragoman.model.claims import closed_vlans
 from dragoman.model.claims.closed_vlans import MayTag, TagFilter
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.plugins.hooks import PluginMissing
-from dragoman.reconcile import link_steps
-from dragoman.reconcile.context import EngineContext
-from dragoman.reconcile.row_cache import RowCache
+from dragoman.reconcile.links import link_steps
+from dragoman.reconcile.shared.context import EngineContext
+from dragoman.reconcile.shared.row_cache import RowCache
 from dragoman_hookspecs import AttachLink, DragomanError, Link
 
 _LOOKUP_TIMEOUT: Final = 0.5

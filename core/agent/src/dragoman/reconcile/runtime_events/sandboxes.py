@@ -24,8 +24,8 @@ from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.model.claims.status import Event
 from dragoman.reconcile import access
-from dragoman.reconcile.context import EngineContext
-from dragoman.reconcile.pod_lookup import PodLookup
+from dragoman.reconcile.runtime_events.pod_lookup import PodLookup
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman.reconcile.worker import Workers
 from dragoman_hookspecs import DeviceError, DragomanError
 

@@ -3,7 +3,7 @@
 import contextlib
 
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
-from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman_hookspecs import DeviceError, Link
 
 

@@ -26,9 +26,10 @@ from dragoman.model.allocations.records import NOT_RECOVERED, AllocationRow, Att
 from dragoman.model.allocations.states import AttachmentState
 from dragoman.model.claims.claim import Claim, ClaimRef
 from dragoman.model.errors import Unavailable
-from dragoman.reconcile.context import EngineContext
-from dragoman.reconcile.recovery import NodeRecovery
-from dragoman.reconcile.sandboxes import SandboxService
+from dragoman.reconcile.addresses.address_log import AddressLog
+from dragoman.reconcile.recovery.restart import NodeRecovery
+from dragoman.reconcile.runtime_events.sandboxes import SandboxService
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman_hookspecs import Attached, DragomanError, ForeignLink, JsonObject, Link
 
 FIRST_RETRY, LAST_RETRY = 1.0, 30.0
@@ -44,8 +45,11 @@ REASON = "the ledger was lost, or a part of it, and is being rebuilt"
 class LedgerRebuild:
     """The background task that restores the rows of a lost ledger."""
 
-    def __init__(self, context: EngineContext, sandboxes: SandboxService, recovery: NodeRecovery) -> None:
+    def __init__(
+        self, context: EngineContext, sandboxes: SandboxService, recovery: NodeRecovery, address_log: AddressLog
+    ) -> None:
         self._context = context
+        self._address_log = address_log
         self._sandboxes = sandboxes
         self._recovery = recovery
         self._problems = LogOnce(logger.error)
@@ -125,7 +129,7 @@ class LedgerRebuild:
         ]
 
         ledger.restore(rows, attachments)
-        context.address_log.restored(rows)
+        self._address_log.restored(rows)
         context.agent.listener.rows_changed()
         self._progress.notify()
         for row in rows:

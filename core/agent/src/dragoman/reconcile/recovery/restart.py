@@ -26,9 +26,11 @@ from dragoman.aio.tasks import cancel_and_wait
 from dragoman.aio.work_queue import WorkQueue
 from dragoman.model.allocations.records import NOT_RECOVERED, AllocationRow
 from dragoman.model.allocations.states import AllocationState
-from dragoman.reconcile import allocation_steps, returning
-from dragoman.reconcile.context import EngineContext
-from dragoman.reconcile.verifier import Verifier
+from dragoman.reconcile import allocation_steps
+from dragoman.reconcile.addresses.address_log import AddressLog
+from dragoman.reconcile.links import returning
+from dragoman.reconcile.periodic.verifier import Verifier
+from dragoman.reconcile.shared.context import EngineContext
 from dragoman.reconcile.worker import LAST_RETRY, Workers
 from dragoman_hookspecs import DragomanError
 
@@ -46,9 +48,10 @@ class NodeRecovery:
     It never raises because of one device.
     """
 
-    def __init__(self, context: EngineContext, workers: Workers, verifier: Verifier) -> None:
+    def __init__(self, context: EngineContext, workers: Workers, verifier: Verifier, address_log: AddressLog) -> None:
         self._verifier = verifier
         self._context = context
+        self._address_log = address_log
         self._workers = workers
         self._failed: dict[str, DragomanError] = {}
         """Why a manager's last recovery failed, by its type."""
@@ -89,8 +92,8 @@ class NodeRecovery:
         self._workers.draining = False
         self._workers.publish_lost()
         self._distrust_earlier_boot()
-        for uid in context.address_log.former_claims():
-            context.address_log.update(uid)
+        for uid in self._address_log.former_claims():
+            self._address_log.update(uid)
 
         providers = self._spawn(self._recover_addresses())
         managers = {info.type: self._spawn(self._recover_devices(info.type)) for info in context.hooks.managers()}
