@@ -23,9 +23,9 @@ from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.cluster import KubeCluster
 from dragoman.kubelet.environment import prepare_environment
-from dragoman_addresses.pool.allocator import NodeAllocator
-from dragoman_addresses.pool.blocks import NodeBlocks, network_of
-from dragoman_addresses.spec import BLOCKS, read_pool
+from dragoman_addresses.model.blocks import NodeBlocks, network_of
+from dragoman_addresses.model.spec import BLOCKS, read_pool
+from dragoman_addresses.pool.blocks.allocator import NodeAllocator
 from dragoman_kit.pools.ipset import IpSet
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox.agent_process import spawn

@@ -8,8 +8,8 @@ import pytest
 from click.testing import CliRunner
 
 from dragoman.cli.main import main
-from dragoman_addresses.pool.blocks import NodeBlocks
-from dragoman_addresses.spec import BLOCKS, POOLS
+from dragoman_addresses.model.blocks import NodeBlocks
+from dragoman_addresses.model.spec import BLOCKS, POOLS
 from dragoman_kit.pools import ipset
 from tests.cluster.harness import objects
 from tests.cluster.harness.driver import controller

@@ -6,7 +6,7 @@ from contextlib import asynccontextmanager
 
 import pytest
 
-from dragoman_addresses.pool import _failover
+from dragoman_addresses.model import _failover
 from dragoman_testkit import netns
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests.compat.commits import LAST

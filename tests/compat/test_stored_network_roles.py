@@ -7,9 +7,9 @@ import pytest
 
 from dragoman.cli.cluster_objects import decode_claims
 from dragoman.model.allocations import admitted_pods
-from dragoman_addresses.pool import _failover, _first_use
-from dragoman_addresses.pool._reservations import Reservation
-from dragoman_addresses.spec import StoredPool
+from dragoman_addresses.model import _failover, _first_use
+from dragoman_addresses.model._reservations import Reservation
+from dragoman_addresses.model.spec import StoredPool
 from dragoman_hookspecs import AddressRole
 from dragoman_kit import allocated_networks
 from dragoman_kit import pod as pod_links

@@ -14,7 +14,7 @@ from dragoman.cli.status.cluster_overview import overview
 from dragoman.reload.node_config import last_applied
 from dragoman.settings.documents import check_document
 from dragoman_addresses import pool_provider
-from dragoman_addresses.spec import BLOCKS, POOLS
+from dragoman_addresses.model.spec import BLOCKS, POOLS
 from dragoman_cluster_config.objects import ClusterConfig, NodeConfig
 from dragoman_hookspecs import Context, DeviceError, RecoverAddresses
 from dragoman_kit.causes import NodeCauses, NodeChain

@@ -7,7 +7,7 @@ import yaml
 from lupa import lua51
 
 from dragoman_addresses.controller.status import Counts, pool_status
-from dragoman_addresses.spec import RefusedPool
+from dragoman_addresses.model.spec import RefusedPool
 from dragoman_network._state import _status
 from tests.compat.stored import RELEASES
 

@@ -4,7 +4,7 @@ import shutil
 
 import pytest
 
-from dragoman_addresses.claims import unreported_nodes
+from dragoman_addresses.model.claims import unreported_nodes
 from dragoman_kit.claims import reported_devices
 from dragoman_network.translate import translate
 from dragoman_testkit.objects import DRIVER

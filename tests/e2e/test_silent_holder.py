@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_addresses.pool import _failover
+from dragoman_addresses.model import _failover
 from dragoman_kit.claims import HolderReport
 from dragoman_testkit import netns
 from tests.e2e.setups.standbys import IPV4, IPV6, ITEM, Lan

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_addresses.pool import _failover
+from dragoman_addresses.model import _failover
 from dragoman_testkit import netns, objects
 from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.waiting import eventually

@@ -3,10 +3,10 @@
 import math
 from dataclasses import dataclass
 
-from dragoman_addresses._pod import Pod
 from dragoman_addresses.controller._failover.facts import Observed
 from dragoman_addresses.controller._namespace_pods import PodRecord
-from dragoman_addresses.pool._reservations import FIXED, SPEC_KEY, STATE_KEY, Holder, Owner, new_reservation
+from dragoman_addresses.model._pod import Pod
+from dragoman_addresses.model._reservations import FIXED, SPEC_KEY, STATE_KEY, Holder, Owner, new_reservation
 from dragoman_hookspecs import AddressRole, AssignedAddresses
 from dragoman_kit.nodes import NodeState
 from dragoman_kit.pools import ipset

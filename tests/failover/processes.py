@@ -8,8 +8,8 @@ from dragoman.reconcile.addresses.roles.state import LinkState, Phase
 from dragoman_addresses.controller._failover import rules as controller_rules
 from dragoman_addresses.controller._failover.facts import Memory
 from dragoman_addresses.controller._link_roles import FixedLink
-from dragoman_addresses.pool import _failover
-from dragoman_addresses.pool import _reservation_rules as provider_rules
+from dragoman_addresses.model import _failover
+from dragoman_addresses.pool.reservations import _reservation_rules as provider_rules
 from dragoman_hookspecs import AddressHolder, AddressRole
 from dragoman_kit.claims import HolderReport
 from dragoman_kit.pod._neighbours import Answer

@@ -51,9 +51,10 @@ AREAS = {
     "addresses": Area(
         sources=(
             "dragoman_kit/pools/ipset.py",
+            *(f"dragoman_addresses/pool/{name}.py" for name in ("blocks/allocator", "blocks/_requested", "_known")),
             *(
-                f"dragoman_addresses/pool/{name}.py"
-                for name in ("allocator", "blocks", "_known", "_requested", "_whereabouts", "_overlapping")
+                f"dragoman_addresses/model/{name}.py"
+                for name in ("blocks", "whereabouts/_records", "whereabouts/_overlapping")
             ),
         ),
         tests=(
@@ -68,9 +69,12 @@ AREAS = {
     ),
     # These need an API server, so each survivor takes seconds.
     "stable-addresses": Area(
-        sources=tuple(
-            f"dragoman_addresses/pool/{name}.py"
-            for name in ("_stable", "_leases", "_reconciler", "_reservations", "_choices", "_first_use")
+        sources=(
+            *(
+                f"dragoman_addresses/pool/reservations/{name}.py"
+                for name in ("_stable", "_leases", "_reconciler", "_choices")
+            ),
+            *(f"dragoman_addresses/model/{name}.py" for name in ("_reservations", "_first_use")),
         ),
         tests=(
             "plugins/addresses/tests/pool/test_reservations.py",
@@ -88,7 +92,7 @@ AREAS = {
             *(f"dragoman/reconcile/addresses/roles/{name}.py" for name in ("state", "rules", "executor", "service")),
             "dragoman/reconcile/addresses/taken_addresses.py",
             "dragoman/reconcile/addresses/early_probes.py",
-            "dragoman_addresses/pool/_reservation_rules.py",
+            "dragoman_addresses/pool/reservations/_reservation_rules.py",
             *(f"dragoman_addresses/controller/_failover/{name}.py" for name in ("rules", "facts")),
             *(f"dragoman_kit/pod/{name}.py" for name in ("_holders", "_arp_schedule")),
         ),

@@ -22,7 +22,7 @@ from dragoman.model.claims.parameters import Kind
 from dragoman.model.devices.pools import PoolIndex, assign
 from dragoman.settings.layers import Layer, Stack
 from dragoman.settings.loading import check
-from dragoman_addresses.spec import read_pool
+from dragoman_addresses.model.spec import read_pool
 from dragoman_hookspecs import Device, DragomanError
 from dragoman_kit.netlink import LinkInfo
 from dragoman_kit.schema import decode

@@ -2,10 +2,10 @@
 
 import pytest
 
-from dragoman_addresses.claims import unreported_nodes, usages
-from dragoman_addresses.controller._conflicts import Conflicts, duplicate_macs, problems
 from dragoman_addresses.controller.status import Counts, Occupancy, pool_status
-from dragoman_addresses.spec import Pool, RefusedPool, read_pool, read_pools
+from dragoman_addresses.model._conflicts import Conflicts, duplicate_macs, problems
+from dragoman_addresses.model.claims import unreported_nodes, usages
+from dragoman_addresses.model.spec import Pool, RefusedPool, read_pool, read_pools
 from dragoman_kit.networks import NETWORK_ANNOTATION
 from dragoman_kit.nodes import NodeState
 from dragoman_kit.pools import ipset

@@ -9,9 +9,9 @@ from dragoman_addresses.controller._failover.facts import Cause, Memory, Observe
 from dragoman_addresses.controller._failover.rules import HolderState, Notice
 from dragoman_addresses.controller._link_roles import FixedLink
 from dragoman_addresses.controller._namespace_pods import PodRecord
-from dragoman_addresses.pool import _failover
-from dragoman_addresses.pool._reservations import FIXED, Holder, Owner, new_reservation
-from dragoman_addresses.spec import StoredPool
+from dragoman_addresses.model import _failover
+from dragoman_addresses.model._reservations import FIXED, Holder, Owner, new_reservation
+from dragoman_addresses.model.spec import StoredPool
 from dragoman_kit.claims import HolderReport
 from dragoman_kit.nodes import NodeState
 from dragoman_kit.pools.holders import FAILOVER_ANNOTATION

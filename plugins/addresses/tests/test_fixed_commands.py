@@ -12,7 +12,7 @@ from dragoman_addresses._explainer import explain_holders
 from dragoman_addresses._fixed_commands import checks, explainer
 from dragoman_addresses._pod_links import Sources
 from dragoman_addresses._preview import preview
-from dragoman_addresses.spec import read_pool, read_pools
+from dragoman_addresses.model.spec import read_pool, read_pools
 from dragoman_hookspecs import Cause, ExplainSubject, InvalidConfig, PreviewChange
 from dragoman_kit.annotations import PoolRecord, with_record
 from dragoman_kit.pools import ipset

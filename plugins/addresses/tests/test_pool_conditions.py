@@ -1,7 +1,7 @@
 """The conditions by which Helm and Flux judge an AddressPool."""
 
 from dragoman_addresses.controller.status import Counts, pool_status
-from dragoman_addresses.spec import RefusedPool
+from dragoman_addresses.model.spec import RefusedPool
 
 BODY = {"metadata": {"name": "lan", "generation": 1}, "spec": {}}
 

@@ -3,7 +3,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from dragoman_addresses.controller.status import Counts, pool_status
-from dragoman_addresses.spec import Pool, RefusedPool, read_pool, read_pools
+from dragoman_addresses.model.spec import Pool, RefusedPool, read_pool, read_pools
 from dragoman_hookspecs import InvalidConfig, Route
 from dragoman_kit.pools import ipset
 

@@ -2,9 +2,9 @@
 
 import pytest
 
-from dragoman_addresses._static import clashes
 from dragoman_addresses.controller.status import links_status
-from dragoman_addresses.spec import read_pool
+from dragoman_addresses.model._static import clashes
+from dragoman_addresses.model.spec import read_pool
 from dragoman_hookspecs import CheckAddresses, NetworkLink
 from dragoman_kit import generated
 from tests.objects.addresses import address_pool

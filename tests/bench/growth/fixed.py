@@ -5,9 +5,9 @@ import ipaddress
 import json
 from collections.abc import Iterator
 
-from dragoman_addresses.pool._identity import blank_reservation
-from dragoman_addresses.pool._reservations import FIXED, Owner
-from dragoman_addresses.pool.blocks import HOLDER_LABEL, SEGMENT_LABEL, holder_label, segment_label
+from dragoman_addresses.model._identity import blank_reservation
+from dragoman_addresses.model._reservations import FIXED, Owner
+from dragoman_addresses.model.blocks import HOLDER_LABEL, SEGMENT_LABEL, holder_label, segment_label
 from dragoman_kit.pools import ipset
 from tests.bench.growth import inputs
 from tests.bench.growth.inputs import DRIVER, Seed

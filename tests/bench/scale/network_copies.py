@@ -9,7 +9,7 @@ import uuid
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
-from dragoman_addresses.pool.blocks import HOLDER_LABEL, SEGMENT_LABEL, holder_label, segment_label
+from dragoman_addresses.model.blocks import HOLDER_LABEL, SEGMENT_LABEL, holder_label, segment_label
 from dragoman_kit import generated
 from dragoman_kit.pools import ipset
 from dragoman_network._controller import _edits, _precedence

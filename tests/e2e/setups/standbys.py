@@ -6,8 +6,8 @@ import socket
 import struct
 import time
 
-from dragoman_addresses.pool import _failover
-from dragoman_addresses.pool._reservations import Reservation
+from dragoman_addresses.model import _failover
+from dragoman_addresses.model._reservations import Reservation
 from dragoman_kit.annotations import PoolRecord, with_record
 from dragoman_kit.claims import StatusData
 from dragoman_network.translate import translate

@@ -9,10 +9,10 @@ import socket
 from urllib.parse import urlencode
 
 from dragoman.control.sandboxes import API_SOCKET
-from dragoman_addresses.pool import _fixed
-from dragoman_addresses.pool._reservations import RESERVATIONS, Holder, Reservation
-from dragoman_addresses.pool.blocks import HOLDER_LABEL, SEGMENT_LABEL, holder_label, segment_label
-from dragoman_addresses.spec import BLOCKS, POOLS, read_pool
+from dragoman_addresses.model import _fixed
+from dragoman_addresses.model._reservations import RESERVATIONS, Holder, Reservation
+from dragoman_addresses.model.blocks import HOLDER_LABEL, SEGMENT_LABEL, holder_label, segment_label
+from dragoman_addresses.model.spec import BLOCKS, POOLS, read_pool
 from dragoman_kit.pools import ipset
 from dragoman_testkit import objects
 from dragoman_testkit.sandbox import samples

@@ -3,6 +3,8 @@
 - ``pool`` serves ``addressFrom: {pool: NAME}`` on each node, from AddressPool objects.
 - ``cni`` serves ``addressFrom: {cni: NAME}`` by running a CNI IPAM plugin.
 - ``controller`` keeps the pools' status, frees the addresses of dead nodes, and reports duplicates.
+- ``model`` has the stored objects, and the rules that nodes, the controller and the commands share.
+- The private modules here are the commands: ``dragoman addresses``, and the additions to others (``_command``).
 
 This module has their *descriptors*, the records that tell Dragoman each part's settings and how to create it. Every
 ``dragoman`` command imports this module, so the implementations are imported only when they are created.

@@ -2,7 +2,7 @@
 
 import functools
 
-from dragoman_addresses.pool.blocks import ADDRESS_BLOCKS
+from dragoman_addresses.model.blocks import ADDRESS_BLOCKS
 from dragoman_hookspecs import Cluster, JsonObject, ObjectKind, RegisterBundle
 from dragoman_kit.commands.kinds import ADDRESS_POOLS
 from dragoman_kit.commands.reader import ClusterReader

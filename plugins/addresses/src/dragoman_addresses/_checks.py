@@ -12,10 +12,10 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from ipaddress import ip_interface
 
-from dragoman_addresses import _static
 from dragoman_addresses._fixed_commands import checks as fixed_checks
+from dragoman_addresses.model import _static
+from dragoman_addresses.model.spec import Pool, RefusedPool, StoredPool, compare_pools, read_pool
 from dragoman_addresses.settings import pool_name_error
-from dragoman_addresses.spec import Pool, RefusedPool, StoredPool, compare_pools, read_pool
 from dragoman_hookspecs import (
     AssignedAddresses,
     CheckAddresses,

@@ -11,11 +11,10 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import NamedTuple
 
-from dragoman_addresses.claims import Usage, usages, with_standings
-from dragoman_addresses.controller._conflicts import Conflicts
-from dragoman_addresses.controller._watches import node_addresses
-from dragoman_addresses.pool._reservations import FIXED, Reservation
-from dragoman_addresses.spec import Pool, StoredPool, read_pools
+from dragoman_addresses.model._conflicts import Conflicts, node_addresses
+from dragoman_addresses.model._reservations import FIXED, Reservation
+from dragoman_addresses.model.claims import Usage, usages, with_standings
+from dragoman_addresses.model.spec import Pool, StoredPool, read_pools
 from dragoman_hookspecs import AddressRole, Connect, JsonObject, json_key
 from dragoman_kit.annotations import PoolAnnotations
 from dragoman_kit.commands import kinds, manifests

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable
 
-from dragoman_addresses.claims import Usage, usages, with_standings
-from dragoman_addresses.controller._conflicts import DownNode
+from dragoman_addresses.model._conflicts import DownNode
+from dragoman_addresses.model.claims import Usage, usages, with_standings
 from dragoman_hookspecs import ExplainSubject, JsonObject, ObjectReader
 from dragoman_kit.commands.kinds import NODES, PODS, RESOURCE_CLAIMS
 from dragoman_kit.commands.reader import once_per_reader

@@ -7,7 +7,7 @@ import contextlib
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
-from dragoman_addresses.claims import allocated_config, named_pools
+from dragoman_addresses.model.claims import allocated_config, named_pools
 from dragoman_hookspecs import ExplainStatus, JsonObject, ObjectReader, Problem
 from dragoman_kit.commands.kinds import ADDRESS_POOLS, RESOURCE_CLAIMS
 from dragoman_kit.commands.reader import once_per_reader

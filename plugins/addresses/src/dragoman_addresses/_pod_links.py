@@ -7,8 +7,8 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 
-from dragoman_addresses._pod import Pod
-from dragoman_addresses.pool import _standby_rules
+from dragoman_addresses.model import _standby_rules
+from dragoman_addresses.model._pod import Pod
 from dragoman_hookspecs import JsonObject, ObjectReader, values
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import once_per_reader

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 
 from dragoman_addresses._fixed_commands import preview as fixed_preview
-from dragoman_addresses.spec import Pool, RefusedPool, StoredPool, compare_pools
+from dragoman_addresses.model.spec import Pool, RefusedPool, StoredPool, compare_pools
 from dragoman_hookspecs import Consequence, PreviewChange
 from dragoman_kit.annotations import PoolAnnotations
 from dragoman_kit.commands.kinds import ADDRESS_POOLS

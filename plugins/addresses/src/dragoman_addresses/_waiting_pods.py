@@ -11,23 +11,16 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from dragoman_addresses._lookups import node_states, pods_by_name, readable_scope, usages_in
-from dragoman_addresses._pod import Pod
 from dragoman_addresses._pod_links import PodLink, read_sources, standby_obstacle
-from dragoman_addresses.claims import Usage, named_pools
-from dragoman_addresses.pool import _fixed, _jobs
-from dragoman_addresses.pool._diagnosis import UNKNOWN_POD, Diagnosis, Wait, WaitState
-from dragoman_addresses.pool._identity import machine_instance
-from dragoman_addresses.pool._reservations import (
-    DAEMON_SET,
-    FIXED,
-    IPAM_CLAIM,
-    MACHINE_INSTANCE,
-    Owner,
-    Reservation,
-)
-from dragoman_addresses.pool._standby_rules import IPVLAN_ON_SAME_NODE
-from dragoman_addresses.pool.blocks import ADDRESS_BLOCKS, network_of, whole_segments
-from dragoman_addresses.spec import Pool, valid_pool
+from dragoman_addresses.model import _fixed, _jobs
+from dragoman_addresses.model._diagnosis import UNKNOWN_POD, Diagnosis, Wait, WaitState
+from dragoman_addresses.model._identity import machine_instance
+from dragoman_addresses.model._pod import Pod
+from dragoman_addresses.model._reservations import DAEMON_SET, FIXED, IPAM_CLAIM, MACHINE_INSTANCE, Owner, Reservation
+from dragoman_addresses.model._standby_rules import IPVLAN_ON_SAME_NODE
+from dragoman_addresses.model.blocks import ADDRESS_BLOCKS, network_of, whole_segments
+from dragoman_addresses.model.claims import Usage, named_pools
+from dragoman_addresses.model.spec import Pool, valid_pool
 from dragoman_hookspecs import ExplainSubject, JsonObject, ObjectReader
 from dragoman_kit.commands.kinds import ADDRESS_POOLS
 from dragoman_kit.commands.reader import once_per_reader

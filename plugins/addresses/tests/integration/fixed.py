@@ -2,8 +2,8 @@
 
 from dataclasses import replace
 
-from dragoman_addresses.pool._reservations import RESERVATIONS
-from dragoman_addresses.spec import POOLS
+from dragoman_addresses.model._reservations import RESERVATIONS
+from dragoman_addresses.model.spec import POOLS
 from tests.objects.addresses import address_pool
 
 from .world import PODS, until

@@ -1,6 +1,6 @@
 """The pods of a virtual machine that has no IPAMClaim."""
 
-from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
+from dragoman_addresses.model._reservations import RESERVATIONS, Reservation
 
 from .ipam_claims import owner, set_phase
 from .world import PODS, until

@@ -1,6 +1,6 @@
 """The IPAMClaim of a virtual machine, and its owners."""
 
-from dragoman_addresses.pool._ipam_claims import ipam_claim_path
+from dragoman_addresses.pool.reservations._ipam_claims import ipam_claim_path
 
 from .world import PODS
 

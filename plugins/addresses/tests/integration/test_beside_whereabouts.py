@@ -2,7 +2,7 @@
 
 import pytest
 
-from dragoman_addresses.spec import BLOCKS, POOLS
+from dragoman_addresses.model.spec import BLOCKS, POOLS
 from dragoman_hookspecs import ApiRefused, DeviceError
 from tests.objects.addresses import address_pool
 

@@ -11,8 +11,8 @@ from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.cluster import KubeCluster
 from dragoman_addresses.controller import _displaced
 from dragoman_addresses.controller.loop import AddressController
+from dragoman_addresses.model.spec import API_VERSION
 from dragoman_addresses.settings import ControllerSettings
-from dragoman_addresses.spec import API_VERSION
 from dragoman_hookspecs import Context, RunController
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests.objects.addresses import address_pool, claim, fixed_reservation, node_object, with_fixed

@@ -8,9 +8,9 @@ import pytest
 
 from dragoman_addresses.controller._failover import reconciler, rules
 from dragoman_addresses.controller.loop import AddressController
-from dragoman_addresses.pool import _failover
-from dragoman_addresses.pool._reservations import FIXED, Holder, Owner, new_reservation, read_reservation
-from dragoman_addresses.spec import POOLS
+from dragoman_addresses.model import _failover
+from dragoman_addresses.model._reservations import FIXED, Holder, Owner, new_reservation, read_reservation
+from dragoman_addresses.model.spec import POOLS
 from dragoman_hookspecs import ApiRefused, RunController
 from dragoman_kit.annotations import PoolRecord, with_record
 from dragoman_kit.pools import ipset

@@ -5,9 +5,9 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_addresses.pool._identity import blank_reservation
-from dragoman_addresses.pool._reservations import RESERVATIONS, Owner
-from dragoman_addresses.spec import BLOCKS
+from dragoman_addresses.model._identity import blank_reservation
+from dragoman_addresses.model._reservations import RESERVATIONS, Owner
+from dragoman_addresses.model.spec import BLOCKS
 from dragoman_hookspecs import DeviceError
 from dragoman_kit.pools.fixed import EXEMPT_LABEL
 from tests.objects.addresses import NODES, node_object

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_addresses.spec import POOLS
+from dragoman_addresses.model.spec import POOLS
 from tests.objects.addresses import address_pool
 
 from .whereabouts import Whereabouts

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_addresses.spec import POOLS, read_pool
+from dragoman_addresses.model.spec import POOLS, read_pool
 from dragoman_hookspecs import DeviceError, InvalidConfig
 from dragoman_kit.pools.versions import ENTRY_NODES_ANNOTATION
 from tests.objects.addresses import NODES, address_pool

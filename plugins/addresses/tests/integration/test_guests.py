@@ -6,9 +6,9 @@ import threading
 import pytest
 
 from dragoman_addresses import cni_provider
-from dragoman_addresses.pool._reservations import RESERVATIONS
+from dragoman_addresses.model._reservations import RESERVATIONS
+from dragoman_addresses.model.spec import BLOCKS, POOLS
 from dragoman_addresses.settings import CniNetwork, CniSettings
-from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import CheckStandby, DeviceError, IpamClaim, RecoverAddresses
 from dragoman_testkit.contract.addresses import RunningProvider
 from tests.objects.addresses import address_pool

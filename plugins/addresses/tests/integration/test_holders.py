@@ -4,9 +4,9 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_addresses.pool._reservations import RESERVATIONS, Holder, Reservation
-from dragoman_addresses.pool.blocks import HOLDER_LABEL
-from dragoman_addresses.spec import BLOCKS, POOLS
+from dragoman_addresses.model._reservations import RESERVATIONS, Holder, Reservation
+from dragoman_addresses.model.blocks import HOLDER_LABEL
+from dragoman_addresses.model.spec import BLOCKS, POOLS
 from dragoman_hookspecs import ApiRefused, DeviceError
 from tests.objects.addresses import NODES, OUT_OF_SERVICE
 

@@ -4,9 +4,9 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_addresses.pool._identity import identify
-from dragoman_addresses.pool._pods import StartingPods
-from dragoman_addresses.pool._reservations import Owner
+from dragoman_addresses.model._identity import identify
+from dragoman_addresses.model._pods import StartingPods
+from dragoman_addresses.model._reservations import Owner
 from dragoman_hookspecs import AddressLease, DeviceError
 
 from .world import CLAIMS, DRIVER, OWNER, PODS

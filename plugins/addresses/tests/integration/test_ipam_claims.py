@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
-from dragoman_addresses.spec import POOLS
+from dragoman_addresses.model._reservations import RESERVATIONS, Reservation
+from dragoman_addresses.model.spec import POOLS
 from dragoman_hookspecs import ApiRefused, CheckStandby, DeviceError, DragomanError, IpamClaim
 from plugins.addresses.tests.integration.ipam_claims import NAME, PATH, create_claim, owner, set_phase, status
 from tests.objects.addresses import NODES, OUT_OF_SERVICE, address_pool

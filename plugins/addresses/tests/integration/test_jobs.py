@@ -2,10 +2,10 @@
 
 import pytest
 
-from dragoman_addresses._pod import Pod
-from dragoman_addresses.pool._matching import LAST_USE
-from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
-from dragoman_addresses.pool._workloads import Workload, workload_of
+from dragoman_addresses.model._matching import LAST_USE
+from dragoman_addresses.model._pod import Pod
+from dragoman_addresses.model._reservations import RESERVATIONS, Reservation
+from dragoman_addresses.model._workloads import Workload, workload_of
 from dragoman_hookspecs import DeviceError
 
 from .fixed import LAN, create, end, host, item, schedule, start

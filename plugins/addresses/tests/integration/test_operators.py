@@ -2,7 +2,7 @@
 
 import pytest
 
-from dragoman_addresses.pool._reservations import RESERVATIONS
+from dragoman_addresses.model._reservations import RESERVATIONS
 from dragoman_hookspecs import DeviceError
 from dragoman_kit.pools.replicas import replica_of
 

@@ -4,8 +4,8 @@ import threading
 
 import pytest
 
-from dragoman_addresses.pool._reservations import OUTSIDE_POOL, RESERVATIONS
-from dragoman_addresses.spec import POOLS
+from dragoman_addresses.model._reservations import OUTSIDE_POOL, RESERVATIONS
+from dragoman_addresses.model.spec import POOLS
 from dragoman_hookspecs import DeviceError
 from dragoman_kit import generated
 from tests.objects.addresses import address_pool

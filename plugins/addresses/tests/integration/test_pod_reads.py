@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from dragoman_addresses.pool._pods import StartingPods, find_pod
+from dragoman_addresses.model._pods import StartingPods, find_pod
 from dragoman_addresses.pool._warning_checks import WarningChecks
 from dragoman_hookspecs import ApiRefused, DragomanError
 

@@ -5,8 +5,8 @@ import contextlib
 import pytest
 
 from dragoman_addresses import pool_provider
+from dragoman_addresses.model.spec import BLOCKS, POOLS
 from dragoman_addresses.settings import PoolSettings
-from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import ApiRefused, CheckAddresses, DragomanError, NetworkLink, RecoverAddresses
 from dragoman_testkit.bench import context
 from dragoman_testkit.contract.addresses import RunningProvider

@@ -5,10 +5,10 @@ from functools import partial
 
 import pytest
 
-from dragoman_addresses.pool import _whereabouts
-from dragoman_addresses.pool.allocator import NodeAllocator
-from dragoman_addresses.pool.blocks import NodeBlocks
-from dragoman_addresses.spec import POOLS, read_pool
+from dragoman_addresses.model.blocks import NodeBlocks
+from dragoman_addresses.model.spec import POOLS, read_pool
+from dragoman_addresses.model.whereabouts import _records
+from dragoman_addresses.pool.blocks.allocator import NodeAllocator
 from dragoman_hookspecs import ApiRefused, DeviceError
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
@@ -47,7 +47,7 @@ class Node:
     def __init__(self, api):
         self.cluster = Metered(api)
         self.allocator = NodeAllocator(NodeBlocks(api, "a", DRIVER), {}, time.monotonic)
-        self.entries = _whereabouts.Whereabouts(self.cluster, "a", DRIVER, time.monotonic, changed=lambda: None)
+        self.entries = _records.Whereabouts(self.cluster, "a", DRIVER, time.monotonic, changed=lambda: None)
 
     def assign(self, lease, requested=None):
         self.entries.assign(SHARED, partial(self.allocator.assign, lease, requested=requested))

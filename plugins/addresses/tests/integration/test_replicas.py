@@ -8,10 +8,10 @@ from uuid import UUID
 
 import pytest
 
-from dragoman_addresses.pool._identity import blank_reservation
-from dragoman_addresses.pool._matching import has_last_use
-from dragoman_addresses.pool._reservations import RESERVATIONS, Holder, Owner, Reservation
-from dragoman_addresses.spec import POOLS
+from dragoman_addresses.model._identity import blank_reservation
+from dragoman_addresses.model._matching import has_last_use
+from dragoman_addresses.model._reservations import RESERVATIONS, Holder, Owner, Reservation
+from dragoman_addresses.model.spec import POOLS
 from dragoman_hookspecs import AddressLease, Allocation, AssignAddresses, Device, DeviceError, Parameters
 
 from .world import CLAIMS, DRIVER, OWNER, PODS, Filtered, identity, until

@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_addresses._pod import Pod
-from dragoman_addresses.pool._identity import stateful_set_member
-from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation, new_reservation
-from dragoman_addresses.spec import BLOCKS, POOLS
+from dragoman_addresses.model._identity import stateful_set_member
+from dragoman_addresses.model._pod import Pod
+from dragoman_addresses.model._reservations import RESERVATIONS, Reservation, new_reservation
+from dragoman_addresses.model.spec import BLOCKS, POOLS
 from dragoman_hookspecs import DeviceError, IpamClaim
 from plugins.addresses.tests.integration.ipam_claims import PATH, create_claim, owner, set_phase, status
 from tests.objects import velero

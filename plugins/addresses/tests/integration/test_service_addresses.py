@@ -2,7 +2,7 @@
 
 import pytest
 
-from dragoman_addresses.spec import POOLS
+from dragoman_addresses.model.spec import POOLS
 from dragoman_hookspecs import DeviceError
 from tests.objects.addresses import address_pool, with_service_addresses
 

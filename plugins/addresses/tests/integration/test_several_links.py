@@ -5,8 +5,8 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_addresses.pool import _fixed_links
-from dragoman_addresses.pool._reservations import RESERVATIONS
+from dragoman_addresses.model._reservations import RESERVATIONS
+from dragoman_addresses.pool.reservations import _fixed_links
 from dragoman_hookspecs import DeviceError
 
 from .fixed import create, end, host, item, schedule

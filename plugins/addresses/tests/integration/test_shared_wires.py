@@ -4,7 +4,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from dragoman_addresses.spec import POOLS, read_pools
+from dragoman_addresses.model.spec import POOLS, read_pools
 from dragoman_hookspecs import DeviceError
 from dragoman_kit import generated
 from tests.objects.addresses import address_pool

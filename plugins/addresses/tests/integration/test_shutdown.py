@@ -4,8 +4,8 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from dragoman_addresses.pool.blocks import SHUT_DOWN_LABEL
-from dragoman_addresses.spec import BLOCKS, POOLS
+from dragoman_addresses.model.blocks import SHUT_DOWN_LABEL
+from dragoman_addresses.model.spec import BLOCKS, POOLS
 from dragoman_hookspecs import DeviceError
 from tests.objects.addresses import NODES, OUT_OF_SERVICE, address_pool, node_object
 

@@ -5,9 +5,9 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
-from dragoman_addresses.pool.blocks import NodeBlocks
-from dragoman_addresses.spec import BLOCKS, POOLS
+from dragoman_addresses.model._reservations import RESERVATIONS, Reservation
+from dragoman_addresses.model.blocks import NodeBlocks
+from dragoman_addresses.model.spec import BLOCKS, POOLS
 from dragoman_hookspecs import (
     DeviceError,
     DragomanError,

@@ -9,13 +9,14 @@ import pytest
 from click.testing import CliRunner
 
 from dragoman.cli.main import main
-from dragoman_addresses import _stalled_updates, _waiting_pods
+from dragoman_addresses import _waiting_pods
 from dragoman_addresses._fixed_commands import explainer, standbys
-from dragoman_addresses._pod import Pod
 from dragoman_addresses.controller.loop import AddressController
-from dragoman_addresses.pool._reservations import RESERVATIONS
+from dragoman_addresses.model import _stalled_updates
+from dragoman_addresses.model._pod import Pod
+from dragoman_addresses.model._reservations import RESERVATIONS
+from dragoman_addresses.model.spec import read_pool
 from dragoman_addresses.settings import ControllerSettings
-from dragoman_addresses.spec import read_pool
 from dragoman_hookspecs import Cause, ExplainStatus, ExplainSubject, Problem, RunController
 from dragoman_kit.timestamps import format_time
 from tests.objects.addresses import address_pool, claim, node_object, with_role

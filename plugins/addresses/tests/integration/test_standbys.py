@@ -5,9 +5,9 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_addresses.pool import _failover
-from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
-from dragoman_addresses.spec import addresses_of
+from dragoman_addresses.model import _failover
+from dragoman_addresses.model._reservations import RESERVATIONS, Reservation
+from dragoman_addresses.model.spec import addresses_of
 from dragoman_hookspecs import AddressHolder, AddressRole, ChooseRole, DeviceError
 from dragoman_testkit.contract import AddressProviderContract, Competitors
 

@@ -8,7 +8,7 @@ import pytest
 from dragoman.cli import cluster_objects
 from dragoman.cli.status.cluster_overview import node_overview, overview
 from dragoman.cli.status.plugins import StatusPlugins
-from dragoman_addresses.spec import POOLS
+from dragoman_addresses.model.spec import POOLS
 from dragoman_hookspecs import DeviceError
 from dragoman_kit.commands.reader import CompactReader
 from dragoman_kit.timestamps import format_time

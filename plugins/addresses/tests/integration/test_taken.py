@@ -6,8 +6,8 @@ from ipaddress import ip_interface
 import pytest
 
 from dragoman.model.claims.addresses import once_used
-from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
-from dragoman_addresses.spec import BLOCKS, POOLS
+from dragoman_addresses.model._reservations import RESERVATIONS, Reservation
+from dragoman_addresses.model.spec import BLOCKS, POOLS
 from dragoman_hookspecs import DeviceError, IpamClaim
 from plugins.addresses.tests.integration.ipam_claims import create_claim
 from tests.objects import velero

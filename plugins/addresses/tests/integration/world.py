@@ -6,9 +6,9 @@ from dataclasses import replace
 
 from dragoman_addresses import pool_provider
 from dragoman_addresses.controller.loop import AddressController
-from dragoman_addresses.pool._reservations import RESERVATIONS
+from dragoman_addresses.model._reservations import RESERVATIONS
+from dragoman_addresses.model.spec import BLOCKS, POOLS
 from dragoman_addresses.settings import ControllerSettings, PoolSettings
-from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import (
     AddressLease,
     Allocation,

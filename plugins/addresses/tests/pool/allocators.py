@@ -1,7 +1,7 @@
 """Starts and trims the allocator of a node."""
 
-from dragoman_addresses.pool.allocator import NodeAllocator
-from dragoman_addresses.pool.blocks import NodeBlocks
+from dragoman_addresses.model.blocks import NodeBlocks
+from dragoman_addresses.pool.blocks.allocator import NodeAllocator
 from dragoman_kit.pools.ipset import IpSet
 from tests.objects.addresses import NODES, node_object
 

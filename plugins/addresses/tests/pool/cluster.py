@@ -6,8 +6,8 @@ import threading
 from collections import Counter, defaultdict
 from urllib.parse import parse_qs, urlsplit
 
-from dragoman_addresses.pool.blocks import NodeBlocks
-from dragoman_addresses.spec import BLOCKS
+from dragoman_addresses.model.blocks import NodeBlocks
+from dragoman_addresses.model.spec import BLOCKS
 from dragoman_hookspecs import ApiRefused
 from tests.objects.addresses import NODES, node_object
 

@@ -7,7 +7,7 @@ from collections import Counter
 
 import pytest
 
-from dragoman_addresses.spec import BLOCKS, read_pool
+from dragoman_addresses.model.spec import BLOCKS, read_pool
 from dragoman_hookspecs import DeviceError, DragomanError
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet

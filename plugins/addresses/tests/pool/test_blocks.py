@@ -4,8 +4,8 @@ import hashlib
 
 import pytest
 
-from dragoman_addresses.pool.blocks import HOLDER_LABEL, WANTED, NodeBlocks, State, network_of
-from dragoman_addresses.spec import BLOCKS
+from dragoman_addresses.model.blocks import HOLDER_LABEL, WANTED, NodeBlocks, State, network_of
+from dragoman_addresses.model.spec import BLOCKS
 from dragoman_hookspecs import ApiRefused, DeviceError
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet

@@ -4,9 +4,9 @@ import contextlib
 
 import pytest
 
-from dragoman_addresses.pool.blocks import NodeBlocks, State
-from dragoman_addresses.pool.cache import PoolCache
-from dragoman_addresses.spec import BLOCKS, POOLS
+from dragoman_addresses.model.blocks import NodeBlocks, State
+from dragoman_addresses.model.spec import BLOCKS, POOLS
+from dragoman_addresses.pool.blocks.cache import PoolCache
 from dragoman_hookspecs import ApiRefused, DeviceError
 from dragoman_kit.pools import ipset
 from tests.objects.addresses import address_pool

@@ -7,11 +7,11 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
-from dragoman_addresses.claims import CLAIMS
 from dragoman_addresses.controller._dead_nodes import DeadNodes
 from dragoman_addresses.controller._watches import Watches
+from dragoman_addresses.model.claims import CLAIMS
+from dragoman_addresses.model.spec import BLOCKS, POOLS, read_pool
 from dragoman_addresses.settings import ControllerSettings
-from dragoman_addresses.spec import BLOCKS, POOLS, read_pool
 from dragoman_hookspecs import ApiRefused, DragomanError
 from dragoman_kit.json_access import text_at
 from dragoman_kit.pools import ipset

@@ -2,7 +2,7 @@
 
 import pytest
 
-from dragoman_addresses.pool._overlapping import OverlappingReservation, OverlappingReservations
+from dragoman_addresses.model.whereabouts._overlapping import OverlappingReservation, OverlappingReservations
 from dragoman_kit.pools import ipset
 
 from .cluster import Observed

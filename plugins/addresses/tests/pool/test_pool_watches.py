@@ -4,9 +4,9 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_addresses.pool._pool_watches import Watched, holders_on_wire
-from dragoman_addresses.pool._reservation_rules import Lease
-from dragoman_addresses.pool._reservations import STATE_KEY, Holder
+from dragoman_addresses.model._reservations import STATE_KEY, Holder
+from dragoman_addresses.pool.reservations._pool_watches import Watched, holders_on_wire
+from dragoman_addresses.pool.reservations._reservation_rules import Lease
 from dragoman_hookspecs import AssignedAddresses
 
 LEASE = Lease(id="own", assigned=AssignedAddresses(state={STATE_KEY: "r"}), pod_uid="own-pod")

@@ -7,9 +7,9 @@ from dataclasses import replace
 import pytest
 
 from dragoman_addresses import pool_provider
-from dragoman_addresses.pool._ip_pools import IP_POOLS
+from dragoman_addresses.model.spec import BLOCKS, POOLS
+from dragoman_addresses.model.whereabouts._ip_pools import IP_POOLS
 from dragoman_addresses.settings import PoolSettings
-from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import ApiRefused, ApplySettings, DeviceError, DragomanError, RecoverAddresses, Route
 from dragoman_kit.pools import ipset
 from dragoman_testkit.contract import AddressProviderContract

@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_addresses.pool._requested import obtain, requested
+from dragoman_addresses.model.blocks import WANTED, State
+from dragoman_addresses.model.spec import BLOCKS, read_pool
 from dragoman_addresses.pool._waiting import AddressUnavailable
-from dragoman_addresses.pool.blocks import WANTED, State
-from dragoman_addresses.spec import BLOCKS, read_pool
+from dragoman_addresses.pool.blocks._requested import obtain, requested
 from dragoman_hookspecs import AddressLease, Allocation, ApiRefused, AssignAddresses, Device, DragomanError, Parameters
 from dragoman_kit.pools import ipset
 from tests.objects.addresses import address_pool

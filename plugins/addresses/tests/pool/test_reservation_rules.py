@@ -4,9 +4,18 @@ from dataclasses import dataclass, field, replace
 
 import pytest
 
-from dragoman_addresses._pod import Pod
-from dragoman_addresses.pool import _failover
-from dragoman_addresses.pool._reservation_rules import (
+from dragoman_addresses.model import _failover
+from dragoman_addresses.model._pod import Pod
+from dragoman_addresses.model._reservations import (
+    FIXED,
+    SPEC_KEY,
+    STATE_KEY,
+    Holder,
+    Owner,
+    Reservation,
+    new_reservation,
+)
+from dragoman_addresses.pool.reservations._reservation_rules import (
     NO_ROLE_KEY,
     SUCCESSOR_DELAY,
     TAKEN_OVER_BY,
@@ -20,15 +29,6 @@ from dragoman_addresses.pool._reservation_rules import (
     changed,
     decide,
     reported,
-)
-from dragoman_addresses.pool._reservations import (
-    FIXED,
-    SPEC_KEY,
-    STATE_KEY,
-    Holder,
-    Owner,
-    Reservation,
-    new_reservation,
 )
 from dragoman_hookspecs import AddressRole, AssignedAddresses
 from dragoman_kit.generated import annotation

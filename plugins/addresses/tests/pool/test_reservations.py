@@ -2,7 +2,7 @@
 
 import pytest
 
-from dragoman_addresses.pool._reservations import (
+from dragoman_addresses.model._reservations import (
     RESERVATIONS,
     Holder,
     Owner,

@@ -4,8 +4,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from dragoman_addresses.pool._version import check_retired
-from dragoman_addresses.spec import StoredPool
+from dragoman_addresses.model.spec import StoredPool
+from dragoman_addresses.pool._admission import check_retired
 from dragoman_hookspecs import DeviceError
 from dragoman_kit import generated
 from tests.objects.addresses import address_pool

@@ -5,14 +5,14 @@ import random
 
 import pytest
 
-from dragoman_addresses.claims import CLAIMS
-from dragoman_addresses.controller._conflicts import Conflicts
 from dragoman_addresses.controller._segments import Segments
 from dragoman_addresses.controller._tallies import Tallies
 from dragoman_addresses.controller._watches import Watches
 from dragoman_addresses.controller.status import Occupancy
-from dragoman_addresses.pool.blocks import NodeBlocks
-from dragoman_addresses.spec import POOLS
+from dragoman_addresses.model._conflicts import Conflicts
+from dragoman_addresses.model.blocks import NodeBlocks
+from dragoman_addresses.model.claims import CLAIMS
+from dragoman_addresses.model.spec import POOLS
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
 from tests.objects.addresses import NODES, address_pool, claim, node_object

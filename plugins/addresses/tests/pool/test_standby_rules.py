@@ -2,9 +2,9 @@
 
 import pytest
 
-from dragoman_addresses._pod import Pod
-from dragoman_addresses.pool import _workloads
-from dragoman_addresses.pool._standby_rules import pod_obstacle
+from dragoman_addresses.model import _workloads
+from dragoman_addresses.model._pod import Pod
+from dragoman_addresses.model._standby_rules import pod_obstacle
 from dragoman_kit.pools.fixed import Slot
 
 NET_ADMIN = {"name": "mesh", "securityContext": {"capabilities": {"add": ["NET_ADMIN"]}}}

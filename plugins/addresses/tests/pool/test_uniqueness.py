@@ -6,9 +6,9 @@ from dataclasses import replace
 import pytest
 
 from dragoman_addresses import pool_provider
-from dragoman_addresses.pool._ip_pools import IP_POOLS
-from dragoman_addresses.pool._reservations import RESERVATIONS
-from dragoman_addresses.spec import POOLS
+from dragoman_addresses.model._reservations import RESERVATIONS
+from dragoman_addresses.model.spec import POOLS
+from dragoman_addresses.model.whereabouts._ip_pools import IP_POOLS
 from dragoman_hookspecs import Context, DeviceError, RecoverAddresses, Route
 from dragoman_testkit.contract.addresses import RunningProvider
 from tests.objects.addresses import address_pool

@@ -4,8 +4,8 @@ from concurrent.futures import ThreadPoolExecutor, as_completed
 import pytest
 
 from dragoman_addresses import pool_provider
+from dragoman_addresses.model.spec import read_pool
 from dragoman_addresses.pool._waiting import AddressUnavailable, Exhausted, Waiters
-from dragoman_addresses.spec import read_pool
 from dragoman_kit.pools.ipset import IpSet
 
 

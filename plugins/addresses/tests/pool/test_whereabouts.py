@@ -7,9 +7,9 @@ from functools import partial
 
 import pytest
 
-from dragoman_addresses.pool._whereabouts import Whereabouts
-from dragoman_addresses.pool.allocator import NodeAllocator
-from dragoman_addresses.spec import read_pool
+from dragoman_addresses.model.spec import read_pool
+from dragoman_addresses.model.whereabouts._records import Whereabouts
+from dragoman_addresses.pool.blocks.allocator import NodeAllocator
 from dragoman_hookspecs import ApiRefused, DeviceError
 from dragoman_kit.pools import ipset
 from tests.objects.addresses import address_pool

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from dragoman_addresses.spec import read_pool
+from dragoman_addresses.model.spec import read_pool
 from dragoman_connectivity import _definition, _network, _scan
 from dragoman_kit.pools import ipset
 from dragoman_multus._definition.names import NODE_SELECTOR_ANNOTATION, class_name

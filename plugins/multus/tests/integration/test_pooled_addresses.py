@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given, reject
 from hypothesis import strategies as st
 
-from dragoman_addresses.spec import read_pool
+from dragoman_addresses.model.spec import read_pool
 from dragoman_hookspecs import InvalidConfig
 from dragoman_kit.pools import ipset
 from dragoman_multus._definition import address_spans, generated

@@ -4,7 +4,7 @@ import asyncio
 import contextlib
 import socket
 
-from dragoman_addresses.pool import _failover
+from dragoman_addresses.model import _failover
 from dragoman_hookspecs import AddressRole
 from dragoman_testkit.waiting import eventually
 from tests.e2e.network_histories.moves.service import PORT, TIMEOUT

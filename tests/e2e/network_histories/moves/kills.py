@@ -8,8 +8,8 @@ from pathlib import Path
 from dragoman.reconcile.addresses.roles.executor import Executor
 from dragoman.reconcile.addresses.roles.state import LinkState
 from dragoman_addresses.controller._failover.reconciler import Failovers
-from dragoman_addresses.pool._reconciler import Reconciler
-from dragoman_addresses.pool._reservation_rules import Write
+from dragoman_addresses.pool.reservations._reconciler import Reconciler
+from dragoman_addresses.pool.reservations._reservation_rules import Write
 from dragoman_hookspecs import AddressRole
 from dragoman_kit import pod
 from dragoman_testkit.sandbox.runtime import enter_network

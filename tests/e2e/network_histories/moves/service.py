@@ -7,9 +7,9 @@ import signal
 import socket
 from dataclasses import dataclass
 
-from dragoman_addresses.pool import _failover
-from dragoman_addresses.pool._reservations import Reservation
-from dragoman_addresses.spec import StoredPool
+from dragoman_addresses.model import _failover
+from dragoman_addresses.model._reservations import Reservation
+from dragoman_addresses.model.spec import StoredPool
 from dragoman_kit import netns
 from dragoman_kit.claims import HolderReport, StatusData
 from dragoman_kit.pools import ipset

@@ -10,9 +10,9 @@ from typing import Final, NamedTuple
 
 from dragoman_addresses._fixed_commands import default_routes, notes
 from dragoman_addresses._fixed_commands.default_routes import StandbyLink
-from dragoman_addresses._pod import Pod
 from dragoman_addresses._pod_links import KINDS, PodLink, Sources, standby_obstacle
-from dragoman_addresses.spec import Pool
+from dragoman_addresses.model._pod import Pod
+from dragoman_addresses.model.spec import Pool
 from dragoman_hookspecs import ConfigWarning, Fault, JsonObject, RegisterChecks
 from dragoman_kit.commands.workloads import PodTemplate, pod_templates
 from dragoman_kit.json_access import list_at, object_at, text_at

@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from dragoman_addresses._pod_links import PodLink, Sources
-from dragoman_addresses.spec import Pool
+from dragoman_addresses.model.spec import Pool
 from dragoman_hookspecs import values
 from dragoman_kit.json_access import objects_at, text_at
 from dragoman_kit.pools.fixed import FixedItem

@@ -6,19 +6,18 @@
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from dragoman_addresses import _stalled_updates, _waiting_pods
+from dragoman_addresses import _waiting_pods
 from dragoman_addresses._lookups import down_nodes, pod_of, usages_in, usages_of
-from dragoman_addresses._pod import Pod
-from dragoman_addresses._readiness import Readiness
-from dragoman_addresses._stalled_updates import Standby
-from dragoman_addresses.claims import Usage, named_pools
-from dragoman_addresses.controller import _missed_addresses
-from dragoman_addresses.controller._failover.rules import UNREADY_SECONDS
-from dragoman_addresses.pool import _jobs
-from dragoman_addresses.pool._diagnosis import WaitState
-from dragoman_addresses.pool._fixed import item_of, slots_of
-from dragoman_addresses.pool._reservations import Reservation
-from dragoman_addresses.spec import Pool, valid_pool
+from dragoman_addresses.model import _jobs, _missed_addresses, _stalled_updates
+from dragoman_addresses.model._diagnosis import WaitState
+from dragoman_addresses.model._failover import UNREADY_SECONDS
+from dragoman_addresses.model._fixed import item_of, slots_of
+from dragoman_addresses.model._pod import Pod
+from dragoman_addresses.model._readiness import Readiness
+from dragoman_addresses.model._reservations import Reservation
+from dragoman_addresses.model._stalled_updates import Standby
+from dragoman_addresses.model.claims import Usage, named_pools
+from dragoman_addresses.model.spec import Pool, valid_pool
 from dragoman_hookspecs import AddressRole, Cause, ExplainSubject, Fact, ObjectReader
 from dragoman_kit.commands.kinds import ADDRESS_POOLS, EVENTS
 from dragoman_kit.commands.reader import once_per_reader

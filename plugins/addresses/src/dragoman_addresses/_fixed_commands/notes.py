@@ -7,10 +7,10 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 
-from dragoman_addresses._pod import Pod
 from dragoman_addresses._pod_links import Sources
-from dragoman_addresses.pool._workloads import JOB_NAME_LABELS
-from dragoman_addresses.spec import Pool
+from dragoman_addresses.model._pod import Pod
+from dragoman_addresses.model._workloads import JOB_NAME_LABELS
+from dragoman_addresses.model.spec import Pool
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.commands.workloads import BUILT_IN, PodTemplate, pod_templates
 from dragoman_kit.json_access import object_at, text_at

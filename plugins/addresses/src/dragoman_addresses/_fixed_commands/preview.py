@@ -5,8 +5,8 @@ from typing import Final
 
 from dragoman_addresses._fixed_commands import checks
 from dragoman_addresses._pod_links import read_sources
-from dragoman_addresses.claims import usages
-from dragoman_addresses.spec import Pool
+from dragoman_addresses.model.claims import usages
+from dragoman_addresses.model.spec import Pool
 from dragoman_hookspecs import ObjectKind, ObjectReader
 from dragoman_kit.commands import kinds
 from dragoman_kit.pools import ipset

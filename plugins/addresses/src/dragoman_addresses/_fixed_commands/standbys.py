@@ -7,13 +7,13 @@ import time
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
-from dragoman_addresses import _stalled_updates
 from dragoman_addresses._lookups import down_nodes, pod_of, usages_in
 from dragoman_addresses._missing_pools import pools_in_use
-from dragoman_addresses._pod import Pod
-from dragoman_addresses._readiness import Readiness
-from dragoman_addresses._stalled_updates import Standby
-from dragoman_addresses.claims import Usage, usages
+from dragoman_addresses.model import _stalled_updates
+from dragoman_addresses.model._pod import Pod
+from dragoman_addresses.model._readiness import Readiness
+from dragoman_addresses.model._stalled_updates import Standby
+from dragoman_addresses.model.claims import Usage, usages
 from dragoman_hookspecs import Cause, ExplainStatus, ObjectReader, Problem
 from dragoman_kit.commands.kinds import RESOURCE_CLAIMS
 from dragoman_kit.json_access import object_at, objects_at, text_at

@@ -11,13 +11,13 @@ from typing import Final, NamedTuple
 
 from dragoman_addresses._lookups import node_states
 from dragoman_addresses._missing_pools import pools_in_use
-from dragoman_addresses._pod import Pod
-from dragoman_addresses.claims import Usage, named_pools, unreported_nodes, usages
-from dragoman_addresses.controller._missed_addresses import missed_address
-from dragoman_addresses.pool._fixed import item_of, select
-from dragoman_addresses.pool._reservations import FIXED, Reservation
-from dragoman_addresses.pool._workloads import is_of_job
-from dragoman_addresses.spec import Pool, valid_pool
+from dragoman_addresses.model._fixed import item_of, select
+from dragoman_addresses.model._missed_addresses import missed_address
+from dragoman_addresses.model._pod import Pod
+from dragoman_addresses.model._reservations import FIXED, Reservation
+from dragoman_addresses.model._workloads import is_of_job
+from dragoman_addresses.model.claims import Usage, named_pools, unreported_nodes, usages
+from dragoman_addresses.model.spec import Pool, valid_pool
 from dragoman_hookspecs import Cause, ExplainStatus, ObjectReader
 from dragoman_kit.commands.kinds import PODS, RESOURCE_CLAIMS
 from dragoman_kit.commands.reader import once_per_reader

@@ -17,9 +17,9 @@ from dragoman_addresses.cni._source import Source, source_error
 from dragoman_addresses.cni.background import BackgroundAdd
 from dragoman_addresses.cni.journal import Journal
 from dragoman_addresses.cni.protocol import NO_NETNS, Invocation
-from dragoman_addresses.pool._guests import GuestLink
-from dragoman_addresses.pool._pods import StartingPods
+from dragoman_addresses.model._pods import StartingPods
 from dragoman_addresses.pool._warning_checks import WarningChecks
+from dragoman_addresses.pool.reservations._guests import GuestLink
 from dragoman_addresses.settings import CniNetwork, CniSettings
 from dragoman_hookspecs import (
     AddressLease,

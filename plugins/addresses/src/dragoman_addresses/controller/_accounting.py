@@ -18,7 +18,7 @@ from dragoman_addresses.controller._tallies import Tallies, Tally
 from dragoman_addresses.controller._watches import BATCH_SECONDS, PoolRecord, Watches
 from dragoman_addresses.controller._whereabouts import IpPoolCache
 from dragoman_addresses.controller.status import Counts, is_low, links_status, pool_status, unlisted
-from dragoman_addresses.spec import API_VERSION, POOLS, Pool, RefusedPool, StoredPool, compare_pools
+from dragoman_addresses.model.spec import API_VERSION, POOLS, Pool, RefusedPool, StoredPool, compare_pools
 from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, Problem, api_path
 from dragoman_kit.annotations import PoolAnnotations
 from dragoman_kit.controllers import RepairLimiter, WorkQueue

@@ -14,8 +14,8 @@ from typing import NamedTuple
 
 from dragoman_addresses.controller._tallies import Tally
 from dragoman_addresses.controller._watches import BlockRecord, Watches
-from dragoman_addresses.pool.blocks import SHARED_POOL, WANTED
-from dragoman_addresses.spec import API_VERSION, BLOCKS
+from dragoman_addresses.model.blocks import SHARED_POOL, WANTED
+from dragoman_addresses.model.spec import API_VERSION, BLOCKS
 from dragoman_hookspecs import ApiRefused, Cluster, api_path
 from dragoman_kit.controllers import WorkQueue
 from dragoman_kit.pools import ipset

@@ -28,10 +28,10 @@ from dragoman_addresses.controller._watches import (
     Watches,
     block_record,
 )
-from dragoman_addresses.pool._pods import list_pods
-from dragoman_addresses.pool._reservations import find_claim
-from dragoman_addresses.pool.blocks import SHUT_DOWN_LABEL
-from dragoman_addresses.spec import BLOCKS, POOLS, Pool, StoredPool
+from dragoman_addresses.model._pods import list_pods
+from dragoman_addresses.model._reservations import find_claim
+from dragoman_addresses.model.blocks import SHUT_DOWN_LABEL
+from dragoman_addresses.model.spec import BLOCKS, POOLS, Pool, StoredPool
 from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, api_path
 from dragoman_kit.controllers import Index, WorkQueue
 from dragoman_kit.pools import ipset

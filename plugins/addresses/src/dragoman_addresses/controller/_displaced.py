@@ -2,8 +2,8 @@
 
 import time
 
-from dragoman_addresses.claims import Usage, with_standings
 from dragoman_addresses.controller._watches import BATCH_SECONDS, ClaimRecord, Watches
+from dragoman_addresses.model.claims import Usage, with_standings
 from dragoman_hookspecs import Context, Problem
 from dragoman_kit.controllers import Index, WorkQueue
 from dragoman_kit.pools import ipset

@@ -9,11 +9,11 @@ from collections.abc import Iterator
 from prometheus_client import Metric
 from prometheus_client.core import GaugeMetricFamily
 
-from dragoman_addresses._pod import PodRef
-from dragoman_addresses.claims import Usage
-from dragoman_addresses.controller._conflicts import REASON, Duplicate, duplicate_macs, problems
 from dragoman_addresses.controller._segments import Segments, segment_of
 from dragoman_addresses.controller._watches import BATCH_SECONDS, ClaimRecord, Watches
+from dragoman_addresses.model._conflicts import REASON, Duplicate, duplicate_macs, problems
+from dragoman_addresses.model._pod import PodRef
+from dragoman_addresses.model.claims import Usage
 from dragoman_hookspecs import ApiRefused, Cluster, Context
 from dragoman_kit.controllers import Index, WorkQueue, warn
 from dragoman_kit.nodes import NodeState

@@ -1,13 +1,13 @@
-"""Maintains the record of the workload that had a fixed address last. See ``pool._jobs``."""
+"""Maintains the record of the workload that had a fixed address last. See ``model._jobs``."""
 
 import time
 from functools import partial
 
 from dragoman_addresses.controller._namespace_pods import LISTING_SECONDS, NamespacePods
 from dragoman_addresses.controller._watches import PoolRecord, Watches, pool_of
-from dragoman_addresses.pool import _fixed, _jobs
-from dragoman_addresses.pool._matching import LAST_USE
-from dragoman_addresses.pool._reservations import FIXED, Reservation
+from dragoman_addresses.model import _fixed, _jobs
+from dragoman_addresses.model._matching import LAST_USE
+from dragoman_addresses.model._reservations import FIXED, Reservation
 from dragoman_hookspecs import Cluster, Context
 from dragoman_kit.controllers import WorkQueue
 from dragoman_kit.pools.fixed import first_match

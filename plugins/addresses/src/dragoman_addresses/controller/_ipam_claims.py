@@ -11,9 +11,14 @@ from dataclasses import replace
 from http import HTTPStatus
 
 from dragoman_addresses.controller._watches import Watches, pool_of
-from dragoman_addresses.pool._ipam_claims import API_VERSION, IPAM_CLAIMS, ipam_claim_path, reservation_name
-from dragoman_addresses.pool._reservations import IPAM_CLAIM, OUTSIDE_POOL, Reservation, find
-from dragoman_addresses.pool.cache import ANY_REFUSAL
+from dragoman_addresses.model._identity import (
+    IPAM_CLAIM_API_VERSION,
+    IPAM_CLAIMS,
+    ipam_claim_path,
+    ipam_reservation_name,
+)
+from dragoman_addresses.model._reservations import IPAM_CLAIM, OUTSIDE_POOL, Reservation, find
+from dragoman_addresses.model.spec import ANY_REFUSAL
 from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject
 from dragoman_kit.controllers import Informer, WorkQueue
 from dragoman_kit.generated import annotation
@@ -101,7 +106,9 @@ class IpamClaims:
     def _has_successor(self, restored: Reservation, claim: JsonObject) -> bool:
         """Return whether a node has copied a restored reservation to the name that the claim's new UID demands."""
         owner = replace(restored.owner, uid=claim["metadata"]["uid"])
-        return self._watches.reservations.get(reservation_name(self._driver, restored.namespace, owner)) is not None
+        return (
+            self._watches.reservations.get(ipam_reservation_name(self._driver, restored.namespace, owner)) is not None
+        )
 
     def _write_status(self, claim: JsonObject, reservation: Reservation) -> None:
         were_freed = bool(annotation(reservation.body, OUTSIDE_POOL))
@@ -115,7 +122,7 @@ class IpamClaims:
         if status == stored:
             return
 
-        body = claim | {"apiVersion": API_VERSION, "kind": IPAM_CLAIM, "status": status}
+        body = claim | {"apiVersion": IPAM_CLAIM_API_VERSION, "kind": IPAM_CLAIM, "status": status}
         try:
             self._cluster.update(ipam_claim_path(reservation.namespace, reservation.owner.name, "status"), body)
         except ApiRefused as error:

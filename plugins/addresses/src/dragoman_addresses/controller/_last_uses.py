@@ -1,13 +1,13 @@
-"""Records the last use (see ``pool._matching``) in the reservations that agents before 0.1.9 have given to replicas.
+"""Records the last use (see ``model._matching``) in the reservations that agents before 0.1.9 have given to replicas.
 
 Only the running pod shows which Network such a reservation is for, and that it is the one in use among duplicates.
 """
 
 from dragoman_addresses.controller._watches import Watches
-from dragoman_addresses.pool import _matching
-from dragoman_addresses.pool._identity import links_beside
-from dragoman_addresses.pool._pods import find_holder_pod
-from dragoman_addresses.pool._reservations import Reservation
+from dragoman_addresses.model import _matching
+from dragoman_addresses.model._identity import links_beside
+from dragoman_addresses.model._pods import find_holder_pod
+from dragoman_addresses.model._reservations import Reservation
 from dragoman_hookspecs import Cluster, Context
 from dragoman_kit.controllers import WorkQueue
 

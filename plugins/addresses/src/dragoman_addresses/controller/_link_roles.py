@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from dragoman_addresses import claims
-from dragoman_addresses.pool._reservations import FIXED, SPEC_KEY, STATE_KEY, Holder
+from dragoman_addresses.model import claims
+from dragoman_addresses.model._reservations import FIXED, SPEC_KEY, STATE_KEY, Holder
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.claims import HolderReport, StatusData
 from dragoman_kit.json_access import objects_at, text_at

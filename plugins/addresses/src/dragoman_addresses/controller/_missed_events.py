@@ -1,4 +1,4 @@
-"""Writes one event on each running pod that lacks its fixed address. See ``_missed_addresses``.
+"""Writes one event on each running pod that lacks its fixed address. See ``model._missed_addresses``.
 
 Pods are not watched. One is read when its addresses or its pool's items have changed, and only if the pool has an item
 for its namespace. So a cluster without fixed addresses pays nothing.
@@ -9,11 +9,11 @@ from collections.abc import Collection, Iterator
 from http import HTTPStatus
 from typing import Final
 
-from dragoman_addresses._pod import Pod, PodRef
-from dragoman_addresses.controller._missed_addresses import REASON, missed_address
 from dragoman_addresses.controller._watches import ClaimRecord, PoolRecord, Watches, pool_of
-from dragoman_addresses.pool._pods import find_pod, list_pods
-from dragoman_addresses.spec import Pool
+from dragoman_addresses.model._missed_addresses import REASON, missed_address
+from dragoman_addresses.model._pod import Pod, PodRef
+from dragoman_addresses.model._pods import find_pod, list_pods
+from dragoman_addresses.model.spec import Pool
 from dragoman_hookspecs import ApiRefused, Cluster, Context, DragomanError, api_path
 from dragoman_kit.controllers import Informer, WorkQueue, warn
 from dragoman_kit.pools.fixed import FixedItem

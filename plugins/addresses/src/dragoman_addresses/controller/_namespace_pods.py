@@ -10,9 +10,9 @@ from collections.abc import Callable, Hashable, Iterable
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from dragoman_addresses._pod import Pod
-from dragoman_addresses.pool._workloads import Workload, workload_of
-from dragoman_addresses.pool.cache import ANY_REFUSAL
+from dragoman_addresses.model._pod import Pod
+from dragoman_addresses.model._workloads import Workload, workload_of
+from dragoman_addresses.model.spec import ANY_REFUSAL
 from dragoman_hookspecs import Cluster, JsonObject, api_path
 from dragoman_kit.controllers import Index, Informer, shared
 

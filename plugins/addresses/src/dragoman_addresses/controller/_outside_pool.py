@@ -17,9 +17,9 @@ from collections import defaultdict
 from typing import NamedTuple
 
 from dragoman_addresses.controller._watches import PoolRecord, Watches, pool_of
-from dragoman_addresses.pool import _fixed
-from dragoman_addresses.pool._reservations import FIXED, OUTSIDE_POOL, RESERVATIONS, Reservation, find
-from dragoman_addresses.spec import POOLS, StoredPool
+from dragoman_addresses.model import _fixed
+from dragoman_addresses.model._reservations import FIXED, OUTSIDE_POOL, RESERVATIONS, Reservation, find
+from dragoman_addresses.model.spec import POOLS, StoredPool
 from dragoman_hookspecs import Cluster, Context, JsonObject, api_path
 from dragoman_kit.annotations import PoolAnnotations
 from dragoman_kit.controllers import WorkQueue

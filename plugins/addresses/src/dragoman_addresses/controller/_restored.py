@@ -8,10 +8,10 @@ has its addresses again. ``taken_over()`` returns the reservation without that l
 """
 
 from dragoman_addresses.controller._watches import BlockRecord, Watches
-from dragoman_addresses.pool._pods import find_holder_pod, find_pod
-from dragoman_addresses.pool._reservations import Reservation
-from dragoman_addresses.pool.blocks import HOLDER_LABEL, holder_label
-from dragoman_addresses.spec import BLOCKS
+from dragoman_addresses.model._pods import find_holder_pod, find_pod
+from dragoman_addresses.model._reservations import Reservation
+from dragoman_addresses.model.blocks import HOLDER_LABEL, holder_label
+from dragoman_addresses.model.spec import BLOCKS
 from dragoman_hookspecs import Cluster, Context, api_path
 from dragoman_kit.controllers import WorkQueue
 

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from prometheus_client import Metric
 from prometheus_client.core import GaugeMetricFamily
 
-from dragoman_addresses.claims import Usage, with_standings
 from dragoman_addresses.controller._watches import ClaimRecord, Watches
+from dragoman_addresses.model.claims import Usage, with_standings
 from dragoman_hookspecs import AddressRole
 from dragoman_kit.controllers import Index
 from dragoman_kit.pools import ipset, kinds

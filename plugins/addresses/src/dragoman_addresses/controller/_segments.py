@@ -15,13 +15,13 @@ import threading
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 
-from dragoman_addresses.claims import Usage, with_standings
-from dragoman_addresses.controller._conflicts import Conflicts
 from dragoman_addresses.controller._watches import BlockRecord, ClaimRecord, NodeRecord, PoolRecord, Watches
-from dragoman_addresses.controller._wiring import Wiring
-from dragoman_addresses.pool._reservations import FIXED, Reservation
-from dragoman_addresses.pool.blocks import SEGMENT
-from dragoman_addresses.spec import Pool
+from dragoman_addresses.model._conflicts import Conflicts
+from dragoman_addresses.model._reservations import FIXED, Reservation
+from dragoman_addresses.model._wiring import Wiring
+from dragoman_addresses.model.blocks import SEGMENT
+from dragoman_addresses.model.claims import Usage, with_standings
+from dragoman_addresses.model.spec import Pool
 from dragoman_kit.controllers import Index
 from dragoman_kit.pools import ipset
 

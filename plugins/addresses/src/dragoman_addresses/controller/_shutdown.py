@@ -15,7 +15,7 @@ import math
 from typing import NamedTuple
 
 from dragoman_addresses.controller._watches import NODES, NodeRecord, Watches, node_record
-from dragoman_addresses.pool._reservations import find
+from dragoman_addresses.model._reservations import find
 from dragoman_hookspecs import Cluster, api_path
 
 NEVER = math.inf

@@ -21,10 +21,9 @@ from dragoman_addresses.controller._watches import (
     Watches,
     pool_of,
 )
-from dragoman_addresses.pool import _daemon_sets, _fixed
-from dragoman_addresses.pool._ipam_claims import ipam_claim_path
-from dragoman_addresses.pool._pods import find_holder_pod, find_pod, is_running, list_pods
-from dragoman_addresses.pool._reservations import (
+from dragoman_addresses.model import _fixed, _identity
+from dragoman_addresses.model._pods import find_holder_pod, find_pod, is_running, list_pods
+from dragoman_addresses.model._reservations import (
     DAEMON_SET,
     FIXED,
     IPAM_CLAIM,
@@ -36,8 +35,8 @@ from dragoman_addresses.pool._reservations import (
     find_claim,
     read_reservation,
 )
+from dragoman_addresses.model.spec import BLOCKS, POOLS, Pool, StoredPool
 from dragoman_addresses.settings import ControllerSettings
-from dragoman_addresses.spec import BLOCKS, POOLS, Pool, StoredPool
 from dragoman_hookspecs import Cluster, Context, Problem, api_path
 from dragoman_kit.annotations import PoolAnnotations
 from dragoman_kit.controllers import Index, WorkQueue
@@ -247,7 +246,7 @@ class Reservations:
             unwanted = True
             retention = 0
         elif owner.kind == IPAM_CLAIM:
-            unwanted = find(self._cluster, ipam_claim_path(namespace, owner.name)) is None
+            unwanted = find(self._cluster, _identity.ipam_claim_path(namespace, owner.name)) is None
         elif owner.kind == DAEMON_SET:
             unwanted = self._is_daemon_gone(reservation)
         elif owner.ordinal is None:  # the owner is a ResourceClaim
@@ -280,11 +279,13 @@ class Reservations:
         owner, namespace = reservation.owner, reservation.namespace
         if self._nodes.get(owner.node) is None and read_node(self._cluster, owner.node) is None:
             return True
-        daemon_set = _daemon_sets.read(self._cluster, namespace, owner.name)
-        if daemon_set is None or _daemon_sets.surges(daemon_set):
+        daemon_set = _identity.read_daemon_set(self._cluster, namespace, owner.name)
+        if daemon_set is None or _identity.daemon_set_surges(daemon_set):
             return True
         on_node = api_path("/api/v1/namespaces", namespace, "pods", fields={"spec.nodeName": owner.node})
-        return any(pod.is_running and _daemon_sets.member(pod) == owner for pod in list_pods(self._cluster, on_node))
+        return any(
+            pod.is_running and _identity.daemon_set_member(pod) == owner for pod in list_pods(self._cluster, on_node)
+        )
 
     def _is_awaited(self, reservation: Reservation) -> bool:
         """Return whether a replica's pod is going to take the reservation, although there is no StatefulSet."""

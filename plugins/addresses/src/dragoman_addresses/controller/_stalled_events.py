@@ -1,4 +1,4 @@
-"""Writes an event on the new pod of an update that is stalled. See ``_stalled_updates``.
+"""Writes an event on the new pod of an update that is stalled. See ``model._stalled_updates``.
 
 Pods are not watched. Those of an address are read two minutes after it has got a standby, and again only while an
 update is in progress. So an update that finishes costs no request, and neither does a standby that waits for a failure.
@@ -9,12 +9,12 @@ from collections.abc import Collection, Iterator
 from http import HTTPStatus
 from typing import Final
 
-from dragoman_addresses import _stalled_updates
-from dragoman_addresses._pod import Pod, PodRef
-from dragoman_addresses._readiness import Readiness
-from dragoman_addresses._stalled_updates import Standby
 from dragoman_addresses.controller._watches import ClaimRecord, Watches
-from dragoman_addresses.pool._reservations import find
+from dragoman_addresses.model import _stalled_updates
+from dragoman_addresses.model._pod import Pod, PodRef
+from dragoman_addresses.model._readiness import Readiness
+from dragoman_addresses.model._reservations import find
+from dragoman_addresses.model._stalled_updates import Standby
 from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, Problem, api_path
 from dragoman_kit.controllers import Index, WorkQueue, warn
 from dragoman_kit.json_access import text_at

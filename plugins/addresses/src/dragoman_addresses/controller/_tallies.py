@@ -13,13 +13,13 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from operator import attrgetter
 
-from dragoman_addresses import _shared_wires
 from dragoman_addresses.controller._segments import Segment, Segments, segment_of
 from dragoman_addresses.controller._watches import BlockRecord
 from dragoman_addresses.controller.status import Counts, Occupancy
-from dragoman_addresses.pool._ip_pools import IpPool, plain_subnets
-from dragoman_addresses.pool.blocks import SEGMENT, whole_segments
-from dragoman_addresses.spec import Pool
+from dragoman_addresses.model import _shared_wires
+from dragoman_addresses.model.blocks import SEGMENT, whole_segments
+from dragoman_addresses.model.spec import Pool
+from dragoman_addresses.model.whereabouts._ip_pools import IpPool, plain_subnets
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet
 

@@ -13,16 +13,16 @@ from typing import Any
 
 import msgspec
 
-from dragoman_addresses import claims
 from dragoman_addresses.controller._link_roles import FixedLink, fixed_links
-from dragoman_addresses.pool._reservations import FIXED, RESERVATIONS, Reservation
-from dragoman_addresses.pool.blocks import network_of
-from dragoman_addresses.spec import BLOCKS, POOLS, Pool, StoredPool
-from dragoman_hookspecs import Cluster, JsonObject, values
+from dragoman_addresses.model import claims
+from dragoman_addresses.model._conflicts import node_addresses
+from dragoman_addresses.model._reservations import FIXED, RESERVATIONS, Reservation
+from dragoman_addresses.model.blocks import network_of
+from dragoman_addresses.model.spec import BLOCKS, POOLS, Pool, StoredPool
+from dragoman_hookspecs import Cluster, JsonObject
 from dragoman_kit.controllers import Informer, compact, shared
 from dragoman_kit.json_access import objects_at, text_at
 from dragoman_kit.nodes import NodeState
-from dragoman_kit.pools import ipset
 
 NODES = "/api/v1/nodes"
 BATCH_SECONDS = 1.0
@@ -195,9 +195,3 @@ def _heartbeat_unless_ready(node: JsonObject) -> str:
         if condition.get("type") == "Ready" and condition.get("status") != "True":
             return text_at(condition, "lastHeartbeatTime")
     return ""
-
-
-def node_addresses(body: JsonObject) -> tuple[int, ...]:
-    """Return the IP addresses in a Node's status."""
-    texts = (entry.get("address") for entry in (body.get("status") or {}).get("addresses") or ())
-    return tuple(sorted({ipset.number(text) for text in texts if not values.IP_ADDRESS.error(text)}))

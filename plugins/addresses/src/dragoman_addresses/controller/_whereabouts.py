@@ -9,11 +9,10 @@ import time
 from collections.abc import Callable, Iterable
 
 from dragoman_addresses.controller._watches import BATCH_SECONDS, PoolRecord, Watches
-from dragoman_addresses.pool._ip_pools import IP_POOLS, IpPool, IpPoolReader, container_id
-from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
-from dragoman_addresses.pool._whereabouts import KEPT, Whereabouts
-from dragoman_addresses.pool.cache import ANY_REFUSAL
-from dragoman_addresses.spec import Pool
+from dragoman_addresses.model._reservations import RESERVATIONS, Reservation
+from dragoman_addresses.model.spec import ANY_REFUSAL, Pool
+from dragoman_addresses.model.whereabouts._ip_pools import IP_POOLS, IpPool, IpPoolReader, container_id
+from dragoman_addresses.model.whereabouts._records import KEPT, Whereabouts
 from dragoman_hookspecs import Cluster, Context
 from dragoman_kit.controllers import Informer, WorkQueue
 

@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import asdict, dataclass
 from typing import NamedTuple
 
-from dragoman_addresses.spec import Pool, RefusedPool
+from dragoman_addresses.model.spec import Pool, RefusedPool
 from dragoman_hookspecs import JsonObject, Problem
 from dragoman_kit.annotations import PoolAnnotations
 from dragoman_kit.json_access import objects_at

@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 from ipaddress import IPv4Network, IPv6Network, ip_network
 
-from dragoman_addresses.spec import Pool
+from dragoman_addresses.model.spec import Pool
 from dragoman_hookspecs import AssignAddresses, Cluster, DeviceError, api_path
 from dragoman_kit import entries
 from dragoman_kit.json_access import object_at

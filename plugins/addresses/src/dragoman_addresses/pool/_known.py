@@ -10,7 +10,7 @@ import struct
 from collections.abc import Iterable, Sequence
 from itertools import takewhile
 
-from dragoman_addresses.spec import Pool, StoredPool, addresses_of
+from dragoman_addresses.model.spec import Pool, StoredPool, addresses_of
 from dragoman_hookspecs import AssignAddresses, AssignedAddresses
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet

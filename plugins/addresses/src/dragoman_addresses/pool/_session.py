@@ -11,28 +11,37 @@ import time
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 
-from dragoman_addresses.pool import _fixed, _groups, _held, _ipam_claims, _known, _namespaces, _version
-from dragoman_addresses.pool._choices import Choices
-from dragoman_addresses.pool._fixed_links import FixedLinks
-from dragoman_addresses.pool._full_pool import FullPools
-from dragoman_addresses.pool._guests import GuestLink
-from dragoman_addresses.pool._identity import Identity, identify
-from dragoman_addresses.pool._ip_pools import IpPoolReader, container_id
-from dragoman_addresses.pool._maintenance import Maintenance
-from dragoman_addresses.pool._pods import StartingPods
-from dragoman_addresses.pool._reconciler import Reconciler
-from dragoman_addresses.pool._requested import requested
-from dragoman_addresses.pool._reservations import DAEMON_SET, MACHINE_INSTANCE, STATE_KEY, read_reservation
-from dragoman_addresses.pool._stable import CrdOutdated, StableAddresses, setup_advice
-from dragoman_addresses.pool._standbys import Standbys
+from dragoman_addresses.model import _fixed
+from dragoman_addresses.model._identity import Identity, identify
+from dragoman_addresses.model._pods import StartingPods
+from dragoman_addresses.model._reservations import DAEMON_SET, MACHINE_INSTANCE, STATE_KEY, read_reservation
+from dragoman_addresses.model.blocks import NodeBlocks
+from dragoman_addresses.model.spec import Pool, StoredPool, addresses_of, drawn_of
+from dragoman_addresses.model.whereabouts._ip_pools import IpPoolReader, container_id
+from dragoman_addresses.model.whereabouts._records import Whereabouts
+from dragoman_addresses.pool import _admission, _groups, _known, _network_routes
 from dragoman_addresses.pool._taken import TakenAddresses
-from dragoman_addresses.pool._waiting import AddressHeld, AddressUnavailable, Exhausted, Waiters
+from dragoman_addresses.pool._waiting import (
+    AddressHeld,
+    AddressUnavailable,
+    AgentView,
+    Exhausted,
+    Waiters,
+    held_message,
+)
 from dragoman_addresses.pool._warning_checks import WarningChecks
-from dragoman_addresses.pool._whereabouts import Whereabouts
-from dragoman_addresses.pool.allocator import NodeAllocator
-from dragoman_addresses.pool.blocks import NodeBlocks
-from dragoman_addresses.pool.cache import PoolCache
-from dragoman_addresses.spec import Pool, StoredPool, addresses_of, drawn_of
+from dragoman_addresses.pool.blocks._maintenance import Maintenance
+from dragoman_addresses.pool.blocks._requested import requested
+from dragoman_addresses.pool.blocks.allocator import NodeAllocator
+from dragoman_addresses.pool.blocks.cache import PoolCache
+from dragoman_addresses.pool.reservations import _ipam_claims
+from dragoman_addresses.pool.reservations._choices import Choices
+from dragoman_addresses.pool.reservations._fixed_links import FixedLinks
+from dragoman_addresses.pool.reservations._full_pool import FullPools
+from dragoman_addresses.pool.reservations._guests import GuestLink
+from dragoman_addresses.pool.reservations._reconciler import Reconciler
+from dragoman_addresses.pool.reservations._stable import CrdOutdated, StableAddresses, setup_advice
+from dragoman_addresses.pool.reservations._standbys import Standbys
 from dragoman_hookspecs import (
     AddressLease,
     AssignAddresses,
@@ -135,8 +144,8 @@ class Session:
             raise AddressUnavailable(self._full_pools.message(error) + self._taken.note(error.pool)) from error
         except AddressHeld as error:
             node, namespace = self._context.node_name, request.allocation.claim_namespace
-            view = _held.AgentView(cluster=self._cluster, driver=self._driver, own_node=node, namespace=namespace)
-            raise AddressUnavailable(_held.message(error, request, view, self._cache.pool)) from error
+            view = AgentView(cluster=self._cluster, driver=self._driver, own_node=node, namespace=namespace)
+            raise AddressUnavailable(held_message(error, request, view, self._cache.pool)) from error
         if guest and guest.is_migration_target and not request.allocation.network:
             # A guest that was started under Multus has no reservation to share, and would answer for its own address.
             assigned = replace(assigned, skips_probe=True)
@@ -202,9 +211,9 @@ class Session:
         pool = self._cache.pool(request.lease.source, request.allocation.claim_namespace, all_pools)
         if pool.refusal and not request.was_prepared:
             raise DeviceError(f"{pool.title} cannot be used: {pool.refusal.message}")
-        _namespaces.check_labels(self._cluster, request, pool)
-        _version.check(request, pool)
-        _version.check_retired(request, pool, all_pools)
+        _admission.check_labels(self._cluster, request, pool)
+        _admission.check_version(request, pool)
+        _admission.check_retired(request, pool, all_pools)
         _fixed.check_static(request, pool)
         if pool.renamed:  # The name of its layer 2 network has changed, and its old blocks do not count on the new one.
             raise AddressUnavailable(
@@ -236,7 +245,7 @@ class Session:
 
         if STATE_KEY in assigned.state:
             self._release_ordinary(request.lease.id)  # It has some if it has been given a fixed address since.
-        return _version.with_routes_of(assigned, request, pool)
+        return _network_routes.with_routes_of(assigned, request, pool)
 
     def _assign_from(
         self, pool: Pool, request: AssignAddresses, wanted: dict[int, int], lasting: Identity | None, orphans: IpSet

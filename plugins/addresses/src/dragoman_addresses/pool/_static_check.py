@@ -6,9 +6,9 @@ import threading
 import time
 from http import HTTPStatus
 
-from dragoman_addresses import _static
-from dragoman_addresses.pool._reservations import find
-from dragoman_addresses.spec import API_VERSION, POOLS, Pool, valid_pool
+from dragoman_addresses.model import _static
+from dragoman_addresses.model._reservations import find
+from dragoman_addresses.model.spec import API_VERSION, POOLS, Pool, valid_pool
 from dragoman_hookspecs import ApiRefused, CheckAddresses, Cluster, DeviceError
 from dragoman_kit.json_access import objects_at
 

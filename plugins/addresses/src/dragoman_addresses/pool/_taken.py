@@ -5,7 +5,7 @@ import time
 from collections.abc import Callable, Iterator, Mapping
 from typing import Final, NamedTuple
 
-from dragoman_addresses.spec import Pool
+from dragoman_addresses.model.spec import Pool
 from dragoman_hookspecs import Problem
 from dragoman_kit.pools import ipset
 from dragoman_kit.pools.ipset import IpSet

@@ -1,6 +1,6 @@
 """Moves a fixed address from a pod that has failed to a standby.
 
-The controller only chooses. It names a successor in the reservation (see ``pool._failover``), the holder's agent
+The controller only chooses. It names a successor in the reservation (see ``model._failover``), the holder's agent
 mutes the link and releases, and the successor's agent takes over. With ``failoverSeconds: 3``:
 
     0 s   dns-a, the holder, becomes unready

@@ -8,10 +8,10 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import NamedTuple
 
-from dragoman_addresses._pod import PodRef
 from dragoman_addresses.controller._link_roles import FixedLink, link_of
 from dragoman_addresses.controller._namespace_pods import PodRecord
-from dragoman_addresses.pool._reservations import Holder, Reservation
+from dragoman_addresses.model._pod import PodRef
+from dragoman_addresses.model._reservations import Holder, Reservation
 from dragoman_kit.nodes import NodeState
 
 

@@ -18,8 +18,8 @@ from dragoman_addresses.controller._link_roles import FixedLink, fixed_links
 from dragoman_addresses.controller._namespace_pods import LISTING_SECONDS, NamespacePods, PodRecord
 from dragoman_addresses.controller._shutdown import read_node
 from dragoman_addresses.controller._watches import ClaimRecord, NodeRecord, PoolRecord, Watches, pool_of
-from dragoman_addresses.pool._pods import find_pod
-from dragoman_addresses.pool._reservations import FIXED, Reservation, find_claim
+from dragoman_addresses.model._pods import find_pod
+from dragoman_addresses.model._reservations import FIXED, Reservation, find_claim
 from dragoman_hookspecs import Cluster, Context
 from dragoman_kit.controllers import Index, WorkQueue
 from dragoman_kit.nodes import NodeState

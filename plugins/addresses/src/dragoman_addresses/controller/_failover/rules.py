@@ -29,16 +29,15 @@ from dragoman_addresses.controller._failover.facts import (
 )
 from dragoman_addresses.controller._link_roles import FixedLink
 from dragoman_addresses.controller._namespace_pods import PodRecord
-from dragoman_addresses.pool import _failover, _fixed
-from dragoman_addresses.pool._reservations import Reservation
-from dragoman_addresses.spec import Pool
+from dragoman_addresses.model import _failover, _fixed
+from dragoman_addresses.model._failover import UNREADY_SECONDS
+from dragoman_addresses.model._reservations import Reservation
+from dragoman_addresses.model.spec import Pool
 from dragoman_kit.nodes import NodeState
 from dragoman_kit.pools.fixed import MAX_FAILOVER_SECONDS
 
 UNMUTE_SECONDS = 15.0
 """The least time that a holder gets to probe, to unmute its link, and to report that."""
-UNREADY_SECONDS = 10
-"""The wait for an unready holder without ``failoverSeconds``. It doubles each time the address returns to that pod."""
 WITHDRAWAL_SECONDS = 5.0
 """The time that standbys get to withdraw a report of silence, after the holder has unmuted its link again."""
 RETRY_SECONDS = 10.0
