@@ -4,7 +4,10 @@ A reader ignores unknown fields, and takes a malformed record for an empty one. 
 rollback leaves nothing stale.
 
 Release 0.1.10 ignores a record unless its key ``retired`` equals the annotation ``dragoman.dev/retired``, which must
-be present even if it is empty. So a writer stores both.
+be present even if it is empty. So a writer stores both, as in this pool. Readers here ignore that key::
+
+    dragoman.dev/record: '{"failoverSeconds":3,"retired":""}'
+    dragoman.dev/retired: ""
 """
 
 import functools
@@ -86,19 +89,28 @@ def with_retired(body: JsonObject, *, is_retired: bool) -> JsonObject:
 
 
 def with_fields_of(body: JsonObject, source: JsonObject) -> JsonObject:
-    """Return an object whose record also has the fields of the record of ``source``, and no others from a spec."""
+    """Return an object with the record of ``source`` merged into its own.
+
+    A field that ``source`` lacks stays, unless it repeats a Network's spec.
+    """
     stored, added = _fields_of(body), _fields_of(source)
     kept = {key: value for key, value in stored.items() if key not in _FROM_SPEC}
-    return _with_fields(body, kept | added) if added or kept != stored else body
+    if not added and kept == stored:
+        return body
+    return _with_fields(body, kept | added)
 
 
 def _with_fields(body: JsonObject, fields: JsonObject) -> JsonObject:
     retired = text_at(body, "metadata", "annotations", RETIRED_ANNOTATION)
-    text = json.dumps(fields | {_RETIRED: retired}, separators=(",", ":"), sort_keys=True) if fields else ""
-    written = annotated(annotated(body, RETIRED_ANNOTATION, retired), RECORD_ANNOTATION, text)
+    annotations = dict(body["metadata"].get("annotations") or {})
+    annotations.pop(RETIRED_ANNOTATION, None)
+    annotations.pop(RECORD_ANNOTATION, None)
+
+    if fields or retired:
+        annotations[RETIRED_ANNOTATION] = retired
     if fields:
-        written["metadata"]["annotations"][RETIRED_ANNOTATION] = retired  # also if it is empty
-    return written
+        annotations[RECORD_ANNOTATION] = json.dumps(fields | {_RETIRED: retired}, separators=(",", ":"), sort_keys=True)
+    return body | {"metadata": body["metadata"] | {"annotations": annotations}}
 
 
 def _fields_of(body: JsonObject) -> JsonObject:

@@ -147,23 +147,26 @@ class HolderSearch:
 
     def _proxies(self, address: Interface, macs: set[str]) -> set[str]:
         """Return those of the MACs that answer for every address. A subnet is sampled once, and only if needed."""
-        samples = self.samples
+        if address.network not in self.samples and self._known_proxies(address, macs) != macs:
+            self._take_sample(address, macs)
+        return self._known_proxies(address, macs)
 
-        def known_proxies() -> set[str]:
-            of_family = [sample for subnet, sample in samples.items() if subnet.version == address.version]
-            return {mac for mac in macs if any(_is_proxy(mac, sample) for sample in of_family)}
+    def _known_proxies(self, address: Interface, macs: set[str]) -> set[str]:
+        of_family = [sample for subnet, sample in self.samples.items() if subnet.version == address.version]
+        return {mac for mac in macs if any(_is_proxy(mac, sample) for sample in of_family)}
 
-        if address.network not in samples and known_proxies() != macs:
-            sample = Sample(_other_addresses(address), set())
-            for other in sample.addresses:
-                self.resolver.request(ip_address(other), is_follow_up=True)
-            samples[address.network] = sample  # Not earlier, since the wait for the budget may end the probe.
-            for _ in range(ROUNDS):
-                answers = self.resolver.listen(self.round_seconds)
-                sample.answers.update(answer for answer in answers if answer.address in sample.addresses)
-                if known_proxies() == macs:
-                    break
-        return known_proxies()
+    def _take_sample(self, address: Interface, macs: set[str]) -> None:
+        """Ask for other addresses of the subnet. Listening ends early once all the MACs have proved to be proxies."""
+        sample = Sample(_other_addresses(address), set())
+        for other in sample.addresses:
+            self.resolver.request(ip_address(other), is_follow_up=True)
+        self.samples[address.network] = sample  # Not earlier, since the wait for the budget may end the probe.
+
+        for _ in range(ROUNDS):
+            answers = self.resolver.listen(self.round_seconds)
+            sample.answers.update(answer for answer in answers if answer.address in sample.addresses)
+            if self._known_proxies(address, macs) == macs:
+                return
 
 
 def _macs(answers: Collection[Answer], ip: Ip) -> list[str]:

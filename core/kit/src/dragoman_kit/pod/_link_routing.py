@@ -1,13 +1,11 @@
 """Add the routes, rules and permanent neighbours of a link that ``PodLink`` has brought up and given its addresses.
 
-With source routing, the link gets a routing table of its own, which is used for packets from the link's addresses.
-The cluster link is the pod's ``eth0``. A route whose ``dst_len`` (prefix length) is 0 is a default route.
+``_routing.choices`` decides what the routing parameters mean together. The cluster link is the pod's ``eth0``.
 """
 
 import socket
 from collections.abc import Sequence
 from dataclasses import dataclass
-from ipaddress import ip_network
 from pathlib import Path
 
 from dragoman_hookspecs import Parameters
@@ -16,7 +14,8 @@ from dragoman_kit.host import _lifetimes
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure, step
 from dragoman_kit.netlink._link_snapshot import LinkSnapshot
 from dragoman_kit.pod import _inherited
-from dragoman_kit.pod._routing import changes, cluster, confinement, link_tables, numbers, owners, remote
+from dragoman_kit.pod._routing import changes, choices, cluster, confinement, link_tables, numbers, owners, remote
+from dragoman_kit.pod._routing.choices import ClusterLink, OwnTable
 from dragoman_kit.pod._routing.routes import add_route, multicast_copies
 from dragoman_kit.pod._routing.written import add_rule
 
@@ -52,21 +51,13 @@ class LinkRouting:
         return [gateway for gateway in self.gateways if gateway not in own]
 
     def _written_routes(self) -> list[Entry]:
-        routes = [_configure.route_entry(route) for route in self.parameters.routes]
-        own_table = {"table": numbers.table_of(self.link.index)}
-        return [entry | own_table if self._serves_only_own_addresses(entry) else entry for entry in routes]
-
-    def _serves_only_own_addresses(self, route: Entry) -> bool:
-        """Return whether a written route belongs in the link's own table instead of the main one."""
-        if route["table"] != numbers.MAIN_TABLE or not self.parameters.source_routing:
-            return False
-        # A default route without a metric would compete with that of the cluster link. It goes into the main table
-        # only with keepClusterRoutes, which keeps the cluster reachable.
-        if not route["dst_len"] and not route.get("priority"):
-            return not self.parameters.keep_cluster_routes
-        # With confineRoutes, the other default routes belong in the link's table too. Routes of length 1 count as such,
-        # because two of them cover all addresses.
-        return self.parameters.confine_routes and route["dst_len"] <= 1
+        entries = []
+        for route in self.parameters.routes:
+            entry = _configure.route_entry(route)
+            if choices.belongs_in_own_table(route, self.parameters):
+                entry["table"] = numbers.table_of(self.link.index)
+            entries.append(entry)
+        return entries
 
     def routes(self, table: int) -> list[Entry]:
         """Return the written and the inherited routes, in the order in which they can be added."""
@@ -83,23 +74,16 @@ class LinkRouting:
 
     def prepare_cluster_link(self, routes: Sequence[Entry]) -> None:
         """Prepare ``eth0`` for this link's routes, before the default route changes: the pod may be running already."""
-        parameters = self.parameters
-        has_default = parameters.dhcp_default_route or any(not route["dst_len"] for route in routes)
-        if has_default or parameters.keep_cluster_routes or parameters.confine_routes:
-            # Later steps must tell the container runtime's links from Dragoman's. The kernel's link group marks them.
+        need = choices.cluster_link(self.parameters, routes)
+        if need is not ClusterLink.UNCHANGED:
             with step(f"set the group of {numbers.CLUSTER_LINK}"):
                 owners.mark_runtime_links(self.netlink)
-
-        if parameters.remove_default_route:
+        if self.parameters.remove_default_route:
             with step(f"remove the default route of {numbers.CLUSTER_LINK}"):
                 cluster.remove_defaults(self.netlink, self.link.index)
-
-        own_subnets = [ip_network(address, strict=False) for address in parameters.addresses]
-        if parameters.keep_cluster_routes or (
-            parameters.confine_routes and confinement.shared_subnets(own_subnets, routes)
-        ):
+        if need is ClusterLink.KEEPS_CLUSTER:
             with step(f"keep the cluster's routes on {numbers.CLUSTER_LINK}"):
-                cluster.keep(self.netlink, self.link.index, parameters.cluster_networks)
+                cluster.keep(self.netlink, self.link.index, self.parameters.cluster_networks)
 
     def add(self, routes: Sequence[Entry]) -> None:
         """Add the routes, then the written and inherited rules and neighbours."""
@@ -135,12 +119,11 @@ class LinkRouting:
         The written rules have been added before, so they win over rules of the same priority that are added here.
         """
         with step(f"set up source routing for link {self.link.name}"):
-            # With dhcpDefaultRoute, the DHCP client fills the link's table.
-            dhcp_fills_table = self.parameters.dhcp_default_route is not None
-            if self.parameters.source_routing:
-                link_tables.enable(self.netlink, self.link)
-            elif self.parameters.keep_cluster_routes and not dhcp_fills_table:
-                link_tables.enable_after_main(self.netlink, self.link)
+            match choices.own_table(self.parameters):
+                case OwnTable.BEFORE_MAIN:
+                    link_tables.enable(self.netlink, self.link)
+                case OwnTable.AFTER_MAIN:
+                    link_tables.enable_after_main(self.netlink, self.link)
             if self.parameters.confine_routes:
                 confinement.enable(self.netlink, self.link, self.parameters.cluster_networks, self._ephemeral_ports())
             changes.update(self.netlink, self.link.index, gateways=self._routers(), routes=self._written_routes())

@@ -7,7 +7,8 @@ The *workload* is what runs in the pod, and a *written* route or rule is one fro
 The main table belongs to the workload. Dragoman adds routes to it, but does not change, copy or hide the workload's.
 ``owners`` distinguishes the workload's routes from the *given* routes, which came from the container runtime or from
 Dragoman. Where a given route is wrong for some packets, a *detour* takes them round that one route (``detours``).
-``changes`` has the steps that follow an attach, a new lease or a detach. Below, N is the index of a link.
+``choices`` decides what the parameters ask for, and ``changes`` has the steps that follow an attach, a new lease or a
+detach. Below, N is the index of a link.
 
 Tables::
 
