@@ -68,7 +68,10 @@ async def _check_new_claim(context: EngineContext, claim: Claim) -> None:
     labels = await context.claims.namespace_labels(namespace)
     for device_class, access in undecided:
         if not access.admits(namespace, labels):
-            raise _refusal(namespace, device_class, "gives the namespace access by a label")
+            raise UnusableClaim(
+                f"namespace {namespace} may not use {device_class}; "
+                "the pod starts once an administrator gives the namespace access by a label"
+            )
 
 
 def _own_keys(context: EngineContext, device: str) -> frozenset[str]:
@@ -190,7 +193,10 @@ async def _check(
         for access in cache.rules.get(source.name, ()):
             is_known = cache.labels is not None or not access.needs_labels(namespace)
             if is_known and not access.admits(namespace, cache.labels or {}):
-                raise _refusal(namespace, source.name, "admits the namespace")
+                raise UnusableClaim(
+                    f"namespace {namespace} may not use {source.name}; "
+                    "the pod starts once an administrator admits the namespace"
+                )
 
 
 async def _rules(context: EngineContext, source: _Source) -> list[NamespaceAccess]:
@@ -200,8 +206,3 @@ async def _rules(context: EngineContext, source: _Source) -> list[NamespaceAcces
     entries = await context.claims.class_parameters(source.name, context.driver)
     rules = ({key: value for key, value in entry.items() if key not in source.own_keys} for entry in entries)
     return list(filter(None, map(NamespaceAccess.of, rules)))
-
-
-def _refusal(namespace: str, device_class: str, remedy: str) -> UnusableClaim:
-    refusal = f"namespace {namespace} may not use {device_class}"
-    return UnusableClaim(f"{refusal}; the pod starts once an administrator {remedy}")

@@ -49,13 +49,20 @@ def problem(name: str, distribution: str, holders: Collection[str], settings: Se
     """Return the problem of one plugin that the settings block. ``name`` is that of its entry point."""
     plugin = PluginStatus(name=name, distribution=distribution, state=PluginState.BLOCKED)
     item = next((item for item in settings.blocked_plugins if is_named(plugin, [item])), name)
-    enable = f"remove {item} from blockedPlugins"
     if settings.pod_uid and item.startswith(_CHART_PREFIX):
-        enable = f"set the chart value plugins.{item.removeprefix(_CHART_PREFIX)}.enabled to true"
-        enable += " (or unblock the plugin where you listed it)"
+        advice = (
+            f"delete those pods, or set the chart value plugins.{item.removeprefix(_CHART_PREFIX)}.enabled to true "
+            "(or unblock the plugin where you listed it); "
+            "until then keep the running agent, without which they cannot end"
+        )
+    else:
+        advice = (
+            f"delete those pods, or remove {item} from blockedPlugins; "
+            "until then keep the running agent, without which they cannot end"
+        )
 
     return ReportedProblem(
         reason="PluginInUse",
         message=f"plugin {name} is turned off, but still has devices in {some(sorted(holders), _NAMED_HOLDERS)}",
-        advice=f"delete those pods, or {enable}; until then keep the running agent, without which they cannot end",
+        advice=advice,
     )

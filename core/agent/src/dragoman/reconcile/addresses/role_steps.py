@@ -61,8 +61,11 @@ def after_attach(context: EngineContext, row: AllocationRow, attachment: Attachm
 
 def report_standby(context: EngineContext, row: AllocationRow, attachment: AttachmentRow, *, was_active: bool) -> None:
     """Report that a pod's link is a standby."""
-    cause = "moves to another pod" if was_active else "is in use by another pod"
-    message = f"{_addresses(row)} {cause}, so this pod stands by; {row.interface} is muted until it takes over"
+    addresses, link = _addresses(row), row.interface
+    if was_active:
+        message = f"{addresses} moves to another pod, so this pod stands by; {link} is muted until it takes over"
+    else:
+        message = f"{addresses} is in use by another pod, so this pod stands by; {link} is muted until it takes over"
     _report(context, row, attachment, "StandingBy", message)
 
 
@@ -76,8 +79,10 @@ def report_active(context: EngineContext, row: AllocationRow, attachment: Attach
 
 def report_unmuted(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:
     """Report that the rules of a muted link were changed. After the repair, only this shows that it happened."""
-    message = f"{row.title}: the nftables rules that mute {row.interface} were changed in the pod; repairing them; "
-    message += "if this recurs, stop the program that makes the change"
+    message = (
+        f"{row.title}: the nftables rules that mute {row.interface} were changed in the pod; repairing them; "
+        "if this recurs, stop the program that makes the change"
+    )
     logger.bind(claim=row.claim.label, device=row.key.device, pod=attachment.sandbox.label).warning("{}", message)
     context.events.enqueue(Event.on_pod(attachment.sandbox, "DeviceDrifted", message))
 
@@ -85,8 +90,10 @@ def report_unmuted(context: EngineContext, row: AllocationRow, attachment: Attac
 def still_answered(row: AllocationRow, attachment: AttachmentRow, answers: Mapping[str, str]) -> Event:
     """Return the event for a probe that was answered. ``answers`` has the MACs by address."""
     address, mac = next(iter(answers.items()))
-    message = f"{row.title}: {row.interface} stays muted while {mac} answers for {address}"
-    message += "; if that is a pod on a node that is cut off, shut that node down"
+    message = (
+        f"{row.title}: {row.interface} stays muted while {mac} answers for {address}; "
+        "if that is a pod on a node that is cut off, shut that node down"
+    )
     return Event.on_pod(attachment.sandbox, "AddressStillAnswered", message)
 
 

@@ -74,19 +74,13 @@ class TagFilters:
                 continue  # It has moved during this update.
             vlans = _closed_vlans(context, row)
             rule = filters.setdefault(attachment.key, TagFilter())
-            is_due = rule.retry_at is not None and context.clock.monotonic() >= rule.retry_at
-            is_current = vlans == rule.vlans and not is_due
-            if is_current and not rule.awaits_guest:
-                continue
-            try:
-                may_tag = await _may_tag(context, row, attachment) if vlans else MayTag.NO
-            except DragomanError as error:
-                # A running pod may depend on its tags, so it keeps the rule that it has, or stays without one.
-                logger.bind(pod=attachment.sandbox.label).debug("the closed VLANs have to wait: {}", error)
-                rule.vlans = vlans
-                _retry_later(context, rule)
-            else:
-                if not is_current or may_tag is not MayTag.ONCE_TAKEN:
+            if _is_outdated(rule, vlans, context.clock.monotonic()):
+                may_tag = await _may_tag_or_postpone(context, row, attachment, rule, vlans)
+                if may_tag is not None:
+                    await _write(context, row, attachment, vlans, may_tag)
+            elif rule.awaits_guest:
+                may_tag = await _may_tag_or_postpone(context, row, attachment, rule, vlans)
+                if may_tag is not None and may_tag is not MayTag.ONCE_TAKEN:
                     await _write(context, row, attachment, vlans, may_tag)
 
     def failures(self) -> Iterator[tuple[Sandbox, str]]:
@@ -94,6 +88,24 @@ class TagFilters:
         for _, attachment in self._links.values():
             if (rule := self._context.tag_filters.get(attachment.key)) and rule.error:
                 yield attachment.sandbox, rule.error
+
+
+def _is_outdated(rule: TagFilter, vlans: frozenset[int], now: float) -> bool:
+    return vlans != rule.vlans or (rule.retry_at is not None and now >= rule.retry_at)
+
+
+async def _may_tag_or_postpone(
+    context: EngineContext, row: AllocationRow, attachment: AttachmentRow, rule: TagFilter, vlans: frozenset[int]
+) -> MayTag | None:
+    """Return whether the pod may send tags. If that is unknown, schedule a retry and return None."""
+    try:
+        return await _may_tag(context, row, attachment) if vlans else MayTag.NO
+    except DragomanError as error:
+        # A running pod may depend on its tags, so it keeps the rule that it has, or stays without one.
+        logger.bind(pod=attachment.sandbox.label).debug("the closed VLANs have to wait: {}", error)
+        rule.vlans = vlans
+        _retry_later(context, rule)
+        return None
 
 
 async def _may_tag(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> MayTag:
