@@ -189,6 +189,20 @@ async def test_a_hand_written_pool_keeps_multicast_on_the_link_and_routes_no_gro
     assert not [route for route in routes if route.startswith("2001:db8:2:")]
 
 
+async def test_a_multicast_route_keeps_the_gateway_of_its_range_only_for_a_definition(make_harness, machine):
+    harness = await start(make_harness, machine, {})
+    spec = {"ranges": [{"cidr": "10.1.0.0/24", "gateway": "10.1.0.1"}], "routes": [{"destination": "224.0.0.0/4"}]}
+    harness.apply(address_pool("lan", "10.1.0.0/24") | {"spec": spec})
+    classes = {"own": {}, "definition": {"reportAs": {"name": "default/lan"}}}
+    for name, parameters in classes.items():
+        from_pool = {"podIfName": "net1", "addressFrom": {"pool": "lan"}}
+        harness.apply(objects.device_class(name, objects.manager_is("dummy"), from_pool | parameters))
+    await run_pods(harness, own=["own"], definition=["definition"])
+
+    gateways = {pod: in_pod(harness, pod, "route show 224.0.0.0/4")[0].get("gateway") for pod in classes}
+    assert gateways == {"own": None, "definition": "10.1.0.1"}
+
+
 async def test_the_assigned_ipv6_address_is_preferred_to_an_autoconfigured_one_of_its_subnet(make_harness, machine):
     sysctls = {"plain": {}, "temporary": {"use_tempaddr": 2}, "random": {"addr_gen_mode": 3}}
     networks = {
