@@ -76,12 +76,17 @@ def ignores_advertised_default(parameters: Parameters) -> bool:
     It takes one if it is meant for IPv6 or for outside traffic, if its sysctls decide, or if it is assigned no
     addresses. ``parameters`` include the addresses and routes of their provider.
     """
-    own = tuple(f"net.ipv6.conf.{name}." for name in ("IFNAME", parameters.pod_if_name))
-    of_pod = (name.rpartition(".")[2] for name in parameters.pod_sysctls if name.startswith(own))
+    of_pod = pod_sysctls_of_link(parameters, "ipv6")
     has_sysctl = not {"accept_ra", "accept_ra_defrtr"}.isdisjoint((*parameters.interface_sysctl_ipv6, *of_pod))
     has_default = parameters.dhcp_default_route or any(not route.network.prefixlen for route in parameters.routes)
     is_assigned = bool(parameters.address_from or parameters.dhcp)
     return is_assigned and not (has_sysctl or has_default or 6 in _versions(parameters.addresses))
+
+
+def pod_sysctls_of_link(parameters: Parameters, family: str) -> dict[str, str]:
+    """Return those ``podSysctls`` that belong to the link itself in ``ipv4`` or ``ipv6``, by their last part."""
+    own = tuple(f"net.{family}.conf.{name}." for name in ("IFNAME", parameters.pod_if_name))
+    return {name.rpartition(".")[2]: value for name, value in parameters.pod_sysctls.items() if name.startswith(own)}
 
 
 def _faults(findings: _Findings) -> list[Fault]:

@@ -7,6 +7,7 @@ from pathlib import Path
 from dragoman_hookspecs import DeviceError, Netns, Parameters
 from dragoman_kit import netns
 from dragoman_kit.netlink import step, sysctl
+from dragoman_kit.parameter_rules import pod_sysctls_of_link
 
 _SYSCTLS = {"ipv4": "arp_notify", "ipv6": "ndisc_notify"}
 
@@ -18,7 +19,7 @@ def announces_as_router(parameters: Parameters) -> bool:
 
 def announced_addresses(parameters: Parameters, addresses: Iterable[str]) -> list[str]:
     """Return the addresses of those families whose announcements the parameters do not turn off."""
-    return [address for address in addresses if _notify_value(parameters, _family(address)) != "0"]
+    return [address for address in addresses if _announces(parameters, _family(address))]
 
 
 def resume_notifications(target: Netns, interface: str, parameters: Parameters, proc: Path) -> None:
@@ -29,6 +30,11 @@ def resume_notifications(target: Netns, interface: str, parameters: Parameters, 
             with contextlib.suppress(DeviceError):  # /proc/sys may be read-only, and IPv6 may be off.
                 sysctl.write(proc, family, interface, {_SYSCTLS[family]: _notify_value(parameters, family)})
         sysctl.write_named(proc, interface, named)
+
+
+def _announces(parameters: Parameters, family: str) -> bool:
+    of_pod = pod_sysctls_of_link(parameters, family).get(_SYSCTLS[family])
+    return "0" not in (of_pod, _notify_value(parameters, family))
 
 
 def _notify_value(parameters: Parameters, family: str) -> str:
