@@ -177,9 +177,11 @@ async def link(request, node_of, tmp_path):
     node = node_of(FakeManager(inventory=Inventory(devices=(device,)), applies=LINK_PARAMETERS, answers=answers))
     node.links.close_cluster = link.close_cluster
 
-    provider = AddressProvider(type="pool", settings_key="pool", create=lambda *_: Pool())
+    providers = [
+        (name, AddressProvider(type=name, settings_key=name, create=lambda *_: Pool())) for name in ("pool", "cni")
+    ]
     context = Context(node_name="n", driver_name="d", state_dir=tmp_path, cdi_dir=tmp_path)
-    hooks = Hooks(load_descriptors([("pool", provider)], None, context=lambda _: context), inline=True)
+    hooks = Hooks(load_descriptors(providers, None, context=lambda _: context), inline=True)
     node.hooks.addresses = hooks.addresses
     await hooks.start()
     link.world = World(node)
@@ -192,3 +194,18 @@ async def link(request, node_of, tmp_path):
 @pytest.mark.parametrize("has_safeguard", MEANT, ids=lambda check: check.__name__)
 async def test_a_link_lacks_a_safeguard_only_where_that_is_meant(link, has_safeguard):
     assert await has_safeguard(link) == (link.way not in MEANT[has_safeguard])
+
+
+@pytest.mark.parametrize(("provider", "expected"), [("pool", 1), ("cni", 0)])
+@pytest.mark.parametrize("link", ["class"], indirect=True)
+async def test_a_class_probes_before_the_sandbox_only_for_an_address_that_no_other_node_assigns(
+    link, provider, expected
+):
+    probed = []
+
+    async def probe_early(target, *_):
+        probed.append(target)
+
+    link.world.node.links.probe_early = probe_early
+    safeguards = await link.start(addresses=[], addressFrom={provider: "lan"}, detectConflicts=True)
+    assert (len(probed), safeguards.probe) == (expected, True)

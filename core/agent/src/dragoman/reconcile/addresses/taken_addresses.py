@@ -246,9 +246,12 @@ class TakenAddresses:
 def _may_probe_early(row: AllocationRow) -> bool:
     """Return whether a device is to probe, and no other pod can take its addresses before its attach.
 
-    A provider sees to that. Two pods with one static address, even on two nodes, would both find it free.
+    A pool sees to that, and so must a Network's provider. Two pods with one static address, or with one of host-local
+    on two nodes, would both find it free.
     """
     if not (row.wants_sandbox and row.safeguards and row.safeguards.probe and row.addresses) or row.created_in_pod:
+        return False
+    if not (row.network or kinds.PROVIDER in row.parameters["addressFrom"]):
         return False
     return bool(row.addresses.addresses) and not (may_be_elsewhere(row.addresses) or row.parameters.get("addresses"))
 
