@@ -350,7 +350,8 @@ async def test_behind_proxy_arp_the_node_leaves_off_only_what_may_be_the_routers
     for name, subnet, routers in (("named", "10.1.0", ["10.1.0.77"]), ("unnamed", "10.2.0", [])):
         gateways = {"gatewayAddresses": [f"{subnet}.1/24", f"{subnet}.77/24"]}
         spec = {"type": "bridge", "parent": "br0", "ranges": [f"{subnet}.10-{subnet}.20/24"], "gateways": routers}
-        lan.network(name, spec | {"parameters": gateways})
+        over_the_node = [{"destination": "198.51.100.0/24", "gateway": f"{subnet}.1"}]
+        lan.network(name, spec | {"parameters": gateways, "routes": over_the_node})
         await lan.running(name, name)
     assert re.findall(r"inet (\S+)", ip("address show dev br0")) == ["10.1.0.1/24", "10.2.0.77/24"]
 

@@ -220,7 +220,8 @@ class Bridge(NetdevManager[BridgeSettings]):
             # The probe needs the link that is to get the addresses.
             self._bridges.connect(replace(wanted, taken_gateways=dict.fromkeys(wanted.gateways, "")))
             hops = filter(None, (route.normalised().gateway for route in request.allocation.parameters.routes))
-            taken = self._gateway_probe.taken(wanted, list(self._in_use.copy().values()), [*request.gateways, *hops])
+            routers = request.gateways or list(hops)  # Beside a named router, a further hop is meant to be the node.
+            taken = self._gateway_probe.taken(wanted, list(self._in_use.copy().values()), routers)
             wanted = replace(wanted, taken_gateways=taken)
         self._in_use[wanted.port.tag] = wanted
         self._bridges.connect(wanted)
