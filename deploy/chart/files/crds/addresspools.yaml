@@ -136,7 +136,7 @@ spec:
                   type: object
                   x-kubernetes-preserve-unknown-fields: true
                 detectConflicts:
-                  description: Probe for the address on the wire (ARP, DAD) before the pod starts.
+                  description: Pods probe for their address by default. false turns that off, and true requires it.
                   x-kubernetes-preserve-unknown-fields: true
                   enum: &booleans
                         [true, false, 1, 0, "1", "0", "true", "True", "TRUE", "false", "False", "FALSE",
