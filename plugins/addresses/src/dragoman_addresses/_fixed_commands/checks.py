@@ -21,6 +21,7 @@ from dragoman_kit.pools.fixed import FixedItem, first_match, ignored_items
 _SOURCES: Final = rf"""kind["']?\s*:\s*["']?({"|".join(kind.kind for kind in KINDS)})\b"""
 _LONG_RUNNING: Final = ("Deployment", "Rollout", "StatefulSet", "DaemonSet", "ReplicaSet")
 """The kinds whose pods do not end by themselves, so that a pod which waits for an address waits for ever."""
+_FIT_THE_REPLICAS: Final = "list more addresses, or use fewer replicas"
 
 
 class _Use(NamedTuple):
@@ -40,6 +41,13 @@ class _Use(NamedTuple):
         return self.links[self.pool.name]
 
     @property
+    def addresses(self) -> str:
+        """The item's addresses as messages name them: ``the 3 fixed addresses of AddressPool lan``."""
+        if len(self.item.slots) == 1:
+            return f"the fixed address {self.item.slots[0]} of {self.pool.object_title}"
+        return f"the {len(self.item.slots)} fixed addresses of {self.pool.object_title}"
+
+    @property
     def can_stand_by(self) -> bool:
         return self.item.allows_standby and not self.obstacle
 
@@ -57,41 +65,60 @@ class _Use(NamedTuple):
         return self.can_stand_by and (self.item.fails_over or self.rolls)
 
 
-def register(request: RegisterChecks, pools: Callable[[], Mapping[str, Pool]]) -> None:
-    """Register the check of workloads. ``pools`` returns the valid pools, once their own check has run."""
-    sources = Sources()
-    found_notes: list[str] = []
-    standbys: list[StandbyLink] = []
+class _WorkloadChecks:
+    """One run of ``config check``. It keeps the input, and derives warnings and notes from that."""
 
-    def remember(bodies: Sequence[JsonObject]) -> list[list[Fault]]:
-        sources.add(bodies)
+    def __init__(self, pools: Callable[[], Mapping[str, Pool]]) -> None:
+        self._pools = pools
+        self._sources = Sources()
+        self._workloads: list[JsonObject] = []
+
+    def add_sources(self, bodies: Sequence[JsonObject]) -> list[list[Fault]]:
+        self._sources.add(bodies)
         return [[] for _ in bodies]
 
-    def check(workloads: Sequence[JsonObject]) -> list[list[Fault]]:
-        with_fixed = {name: pool for name, pool in pools().items() if pool.fixed}
-        found_notes.extend(notes.find(workloads, sources, with_fixed))
-        uses = (use for workload in workloads for use in _uses(workload, sources, with_fixed))
-        standbys.extend(StandbyLink(use.item, use.link, use.links) for use in uses if use.will_stand_by)
-        return [list(stalls(workload, sources, with_fixed)) for workload in workloads]
+    def check_workloads(self, workloads: Sequence[JsonObject]) -> list[list[Fault]]:
+        self._workloads += workloads
+        pools = self._pools_with_fixed()
+        return [list(stalls(workload, self._sources, pools)) for workload in workloads]
 
-    request.add_matching(_SOURCES, remember)
-    request.add("*", "*", check)
-    request.add_notes(lambda: found_notes)
-    request.add_notes(lambda: list(default_routes.notes(standbys, sources, pools())))
+    def notes_on_items(self) -> list[str]:
+        return list(notes.find(self._workloads, self._sources, self._pools_with_fixed()))
+
+    def notes_on_default_routes(self) -> list[str]:
+        pools = self._pools_with_fixed()
+        uses = (use for workload in self._workloads for use in _uses(workload, self._sources, pools))
+        standbys = [StandbyLink(use.item, use.link, use.links) for use in uses if use.will_stand_by]
+        return list(default_routes.notes(standbys, self._sources, self._pools()))
+
+    def _pools_with_fixed(self) -> dict[str, Pool]:
+        return {name: pool for name, pool in self._pools().items() if pool.fixed}
+
+
+def register(request: RegisterChecks, pools: Callable[[], Mapping[str, Pool]]) -> None:
+    """Register the check of workloads. ``pools`` returns the valid pools, once their own check has run."""
+    checks = _WorkloadChecks(pools)
+    # The command runs checks in this order, and a workload's links follow from the sources.
+    request.add_matching(_SOURCES, checks.add_sources)
+    request.add("*", "*", checks.check_workloads)
+    request.add_notes(checks.notes_on_items)
+    request.add_notes(checks.notes_on_default_routes)
 
 
 def stalls(workload: JsonObject, sources: Sources, pools: Mapping[str, Pool]) -> Iterator[ConfigWarning]:
     """Yield why some pods of a workload could never start, would miss their fixed addresses, or would run twice."""
     for use in _uses(workload, sources, pools):
         if use.item.spec.stateful_set:
-            yield from _skipped_slots(workload, use.template, use.item, use.pool)
+            yield from _skipped_slots(use)
         elif use.can_stand_by and (use.item.fails_over or not use.template.has_replicas):
-            yield from _shared_parent(use.template, use.item, use.link)
+            yield from _shared_parent(use)
             yield from _second_pod(use)
         elif use.can_stand_by and use.rolls:
             yield _spare_replicas(use)
+        elif use.template.per_node:
+            yield from _waiting_daemons(use)
         else:
-            yield from _stall(use.template, use.item, use.pool, use.obstacle)
+            yield from _waiting_replicas(use)
 
 
 def _uses(workload: JsonObject, sources: Sources, pools: Mapping[str, Pool]) -> Iterator[_Use]:
@@ -120,88 +147,115 @@ def _item_of(workload: JsonObject, template: PodTemplate, pool: Pool) -> FixedIt
     return next(filter(None, matches), None)
 
 
+def _warning(path: str, problem: str, *advice: str) -> ConfigWarning:
+    """Return a warning. The problem and each piece of advice are complete statements."""
+    return ConfigWarning(path, "; ".join((problem, *advice)))
+
+
 def _second_pod(use: _Use) -> Iterator[ConfigWarning]:
     """Yield a warning if failover undoes what one replica and ``Recreate`` are usually meant to ensure."""
     if use.recreates and use.template.count == 1 and use.item.fails_over:
-        text = (
+        yield _warning(
+            "spec.strategy",
             f"despite Recreate, two pods run at once in a drain or while a node is lost, because {use.item.slots[0]} "
-            f"of {use.pool.object_title} fails over, so that a replacement starts as a standby"
+            f"of {use.pool.object_title} fails over, so that a replacement starts as a standby",
+            "set failoverSeconds only in the items of fixed that need it",
+            "a program that must never run twice needs a StatefulSet",
         )
-        advice = (
-            "set failoverSeconds only in the items of fixed that need it; "
-            "a program that must never run twice needs a StatefulSet"
-        )
-        yield ConfigWarning("spec.strategy", f"{text}; {advice}")
 
 
 def _spare_replicas(use: _Use) -> ConfigWarning:
     """Return the warning for a Deployment with rolling updates, several replicas, one address and no failover."""
-    text = (
-        f"only 1 of the {use.template.count} replicas can have the fixed address {use.item.slots[0]} of "
-        f"{use.pool.object_title}; the others wait to start, but after an update they run on as standbys, whose link "
-        "is muted, and get the traffic of Services"
+    problem = (
+        f"only 1 of the {use.template.count} replicas can have {use.addresses}; the others wait to start, but after an "
+        "update they run on as standbys, whose link is muted, and get the traffic of Services"
     )
-    failover = "; for standbys from the start, set failoverSeconds in its item" if use.pool.of_network else ""
-    return ConfigWarning("spec.replicas", f"{text}; list more addresses, or use fewer replicas{failover}")
+    advice = [_FIT_THE_REPLICAS]
+    if use.pool.of_network:
+        advice.append("for standbys from the start, set failoverSeconds in its item")
+    return _warning("spec.replicas", problem, *advice)
 
 
-def _shared_parent(template: PodTemplate, item: FixedItem, link: PodLink) -> Iterator[ConfigWarning]:
+def _shared_parent(use: _Use) -> Iterator[ConfigWarning]:
     """Yield a warning if a standby's ipvlan link may get the parent on which the holder has the address."""
+    template = use.template
     anti_affinity = object_at(template.body, "spec", "affinity", "podAntiAffinity")
     may_share_node = template.count > 1 or (template.keeps_old and template.count == 1)
     is_kept_apart = bool(list_at(anti_affinity, "requiredDuringSchedulingIgnoredDuringExecution"))
-    if link.is_ipvlan and may_share_node and not is_kept_apart:
-        why = f"only one ipvlan link on a node can have or stand by for {item.slots[0]}"
-        text = f"a rollout may never finish, because {why}"
-        apart = "keep the pods on different nodes with a required podAntiAffinity"
-        advice = template.end_old_pod_first if template.per_node else apart
-        if not template.has_replicas:
-            advice += f"; or {template.end_old_pod_first}"
-        yield ConfigWarning("spec.template", f"{text}; {advice}")
-
-
-def _skipped_slots(
-    stateful_set: JsonObject, template: PodTemplate, item: FixedItem, pool: Pool
-) -> Iterator[ConfigWarning]:
-    """Yield a warning if ``ordinals.start`` puts a pod beyond the list, whose first addresses then stay unused."""
-    start = object_at(stateful_set, "spec", "ordinals").get("start")
-    if not (isinstance(start, int) and start > 0 and template.count):
+    if not use.link.is_ipvlan or not may_share_node or is_kept_apart:
         return
-    if (first_beyond := max(start, len(item.slots))) < start + template.count:
-        name = item.spec.stateful_set
-        text = (
-            f"pod {name}-{first_beyond} gets no fixed address of {pool.object_title}, because the list begins "
-            f"with {item.slots[0]} for {name}-0; list one for each ordinal from 0 to {start + template.count - 1}"
-        )
-        yield ConfigWarning("spec.ordinals.start", text)
 
-
-def _stall(template: PodTemplate, item: FixedItem, pool: Pool, obstacle: str) -> Iterator[ConfigWarning]:
-    """Yield why pods that do not stand by would wait for ever. ``obstacle`` is why they could not, or ""."""
-    slots = len(item.slots)
-    what = f"the fixed address {item.slots[0]}" if slots == 1 else f"the {slots} fixed addresses"
-    what = f"{what} of {pool.object_title}"
-    why = obstacle and f"it cannot stand by, because {obstacle}"
-    failover = ""
-    if obstacle and item.failover_seconds:
-        failover = f"; despite failoverSeconds, a further pod cannot stand by, because {obstacle}"
-    elif item.allows_standby and pool.of_network and not obstacle:
-        failover = "; with failoverSeconds in its item, the others would stand by"
-
+    problem = (
+        "a rollout may never finish, because only one ipvlan link on a node can have or stand by for "
+        f"{use.item.slots[0]}"
+    )
+    keep_apart = "keep the pods on different nodes with a required podAntiAffinity"
     if template.per_node:
-        is_confined = any(object_at(template.body, "spec").get(key) for key in ("nodeSelector", "affinity", "nodeName"))
-        if template.surges and slots == 1:
-            yield ConfigWarning("spec.updateStrategy", template.stalled_rollout(what, why))
-        elif not is_confined:
-            text = f"each node's pod needs one of {what}, so the others wait"
-            advice = "choose the nodes with a nodeSelector, or use stable: true instead of fixed"
-            yield ConfigWarning("spec.template", f"{text}; {advice}{failover}")
-    elif template.count > slots:
-        advice = "list more addresses, or use fewer replicas"
-        text = f"only {slots} of the {template.count} replicas can start, because they all need {what}"
-        yield ConfigWarning("spec.replicas", f"{text}, so a rollout could never finish; {advice}{failover}")
-    elif template.count == slots and template.keeps_old:
-        yield ConfigWarning("spec.strategy", template.stalled_rollout(what, why))
+        yield _warning("spec.template", problem, template.end_old_pod_first)
+    elif template.has_replicas:
+        yield _warning("spec.template", problem, keep_apart)
+    else:
+        yield _warning("spec.template", problem, keep_apart, f"or {template.end_old_pod_first}")
+
+
+def _skipped_slots(use: _Use) -> Iterator[ConfigWarning]:
+    """Yield a warning if ``ordinals.start`` puts a pod beyond the list, whose first addresses then stay unused."""
+    start, replicas = object_at(use.workload, "spec", "ordinals").get("start"), use.template.count
+    if not (isinstance(start, int) and start > 0 and replicas):
+        return
+
+    name, slots = use.item.spec.stateful_set, use.item.slots
+    first_beyond, last = max(start, len(slots)), start + replicas - 1
+    if first_beyond <= last:
+        yield _warning(
+            "spec.ordinals.start",
+            f"pod {name}-{first_beyond} gets no fixed address of {use.pool.object_title}, because the list begins "
+            f"with {slots[0]} for {name}-0",
+            f"list one for each ordinal from 0 to {last}",
+        )
+
+
+def _waiting_daemons(use: _Use) -> Iterator[ConfigWarning]:
+    """Yield why pods of a DaemonSet would wait for ever, if they do not stand by."""
+    pod_spec = object_at(use.template.body, "spec")
+    is_confined = any(pod_spec.get(key) for key in ("nodeSelector", "affinity", "nodeName"))
+    if use.template.surges and len(use.item.slots) == 1:
+        yield _stalled_rollout("spec.updateStrategy", use)
+    elif not is_confined:
+        yield _warning(
+            "spec.template",
+            f"each node's pod needs one of {use.addresses}, so the others wait",
+            "choose the nodes with a nodeSelector, or use stable: true instead of fixed",
+            *_about_standbys(use),
+        )
+
+
+def _waiting_replicas(use: _Use) -> Iterator[ConfigWarning]:
+    """Yield why replicas would wait for ever, if they do not stand by."""
+    replicas, slots = use.template.count, len(use.item.slots)
+    if replicas > slots:
+        problem = (
+            f"only {slots} of the {replicas} replicas can start, because they all need {use.addresses}, "
+            "so a rollout could never finish"
+        )
+        yield _warning("spec.replicas", problem, _FIT_THE_REPLICAS, *_about_standbys(use))
+    elif replicas == slots and use.template.keeps_old:
+        yield _stalled_rollout("spec.strategy", use)
+
+
+def _stalled_rollout(path: str, use: _Use) -> ConfigWarning:
+    if use.obstacle:
+        cause = f"it cannot stand by, because {use.obstacle}"
+        return ConfigWarning(path, use.template.stalled_rollout(use.addresses, cause))
+    return ConfigWarning(path, use.template.stalled_rollout(use.addresses))
+
+
+def _about_standbys(use: _Use) -> Iterator[str]:
+    """Yield why ``failoverSeconds`` does not let the waiting pods start, or that it would."""
+    if use.obstacle and use.item.failover_seconds:
+        yield f"despite failoverSeconds, a further pod cannot stand by, because {use.obstacle}"
+    elif use.can_stand_by and use.pool.of_network:
+        yield "with failoverSeconds in its item, the others would stand by"
 
 
 def unreachable_items(pool: Pool) -> Iterator[ConfigWarning]:

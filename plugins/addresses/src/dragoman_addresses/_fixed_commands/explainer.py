@@ -109,16 +109,22 @@ def _displaced(request: ExplainSubject, own: Usage, addresses: str, others: Sequ
 
 def _successor(request: ExplainSubject, pod: Pod, own: Usage, addresses: str, others: Sequence[Usage]) -> Cause:
     """Return the cause for a standby that has the reservation, and has not unmuted its link."""
-    text = f"{own.interface} is to take over {addresses}"
+    interface = own.interface
     if not (answered := _latest_message(request.nearby, pod, ("AddressStillAnswered",))):
-        advice = f"it answers once its probe has ended; if that lasts, check the agent of node {own.node}"
-        return Cause(text=f"{text}, and is still muted", advice=advice)
+        return Cause(
+            text=f"{interface} is to take over {addresses}, and is still muted",
+            advice=f"it answers once its probe has ended; if that lasts, check the agent of node {own.node}",
+        )
     if old := next((usage for usage in others if usage.is_displaced), None):
         return Cause(
-            text=f"{text}, but stays muted while the old holder, pod {old.pod} on node {old.node}, still answers",
+            text=f"{interface} is to take over {addresses}, but stays muted while the old holder, pod {old.pod} on "
+            f"node {old.node}, still answers",
             advice=f"let the agent of node {old.node} reach the API server again, or shut that node down",
         )
-    return Cause(text=f"{text}, and its agent reports: {answered}", advice="stop the machine that has that MAC")
+    return Cause(
+        text=f"{interface} is to take over {addresses}, and its agent reports: {answered}",
+        advice="stop the machine that has that MAC",
+    )
 
 
 def _standby(
@@ -127,10 +133,9 @@ def _standby(
     down = down_nodes(request.nearby)
     answering = (usage for usage in others if usage.live)
     holder = min(answering, key=lambda usage: bool(down(usage.node)), default=None)
-    text = f"{own.interface} is a standby for {addresses}, and passes no packets"
     if holder is None:
         advice = "a standby takes over once the address is free and no other machine answers for it; see its events"
-        return Cause(text=text, advice=advice)
+        return Cause(text=f"{own.interface} is a standby for {addresses}, and passes no packets", advice=advice)
 
     seconds = _failover_seconds(pool, pod)
     wait = _waiting_pods.diagnosis(request, pod).of_fixed(pool, slots_of(pool, pod))
@@ -139,23 +144,40 @@ def _standby(
     if wait and ((has_lost_node and not seconds) or wait.state is WaitState.NOT_ENTITLED):
         return Cause(text=f"{own.interface} is a standby, and passes no packets while {wait.text}", advice=wait.advice)
 
-    text += f" while pod {holder.namespace}/{holder.pod} on node {holder.node} has that"
+    role = (
+        f"{own.interface} is a standby for {addresses}, and passes no packets while pod "
+        f"{holder.namespace}/{holder.pod} on node {holder.node} has that"
+    )
     holder_body = pod_of(request.objects, holder)
     standby = Standby(pod, Readiness.of(request.subject), Pod.of(holder_body))
     if standby.readiness.is_unready:
-        return _unready_standby(request, standby, text)
+        return _unready_standby(request, standby, role)
     if standby.readiness.is_ready and Readiness.of(holder_body).is_unready and not standby.holder.is_terminating:
-        delay = f"{seconds} s" if seconds else f"{UNREADY_SECONDS} s, or longer if it has lost the address before"
-        advice = (
-            f"the controller moves the address to a ready standby once that pod has been unready for {delay}; "
-            "if it stays, see that pod's events and 'dragoman status --cluster'"
-        )
-        return Cause(text=f"{text}, although that pod is not ready", advice=advice)
+        return Cause(text=f"{role}, although that pod is not ready", advice=_advice_for_unready_holder(seconds))
+    return Cause(text=role, advice=_advice_for_working_holder(seconds))
 
-    failure = f"unready or without a working link for {seconds} s" if seconds else f"unready for {UNREADY_SECONDS} s"
-    return Cause(
-        text=text, advice=f"nothing: a ready standby takes over when that pod has ended, or has been {failure}"
-    )
+
+def _advice_for_unready_holder(failover_seconds: int) -> str:
+    if failover_seconds:
+        rule = (
+            "the controller moves the address to a ready standby once that pod has been unready for "
+            f"{failover_seconds} s"
+        )
+    else:
+        rule = (
+            "the controller moves the address to a ready standby once that pod has been unready for "
+            f"{UNREADY_SECONDS} s, or longer if it has lost the address before"
+        )
+    return f"{rule}; if it stays, see that pod's events and 'dragoman status --cluster'"
+
+
+def _advice_for_working_holder(failover_seconds: int) -> str:
+    if failover_seconds:
+        return (
+            "nothing: a ready standby takes over when that pod has ended, or has been unready or without a working "
+            f"link for {failover_seconds} s"
+        )
+    return f"nothing: a ready standby takes over when that pod has ended, or has been unready for {UNREADY_SECONDS} s"
 
 
 def _unready_standby(request: ExplainSubject, standby: Standby, role: str) -> Cause:

@@ -239,36 +239,41 @@ class Diagnosis:
             advice = "this pod starts once that node's agent has released it; if that takes long, check that agent"
             return Wait(WaitState.NOT_RELEASED, what, text, f"{advice} with: dragoman status {holding.node}", name)
 
-        text = f"{what} is in use by {name}"
         is_of_update = pod.namespace == self._pod.namespace and _workloads.is_replaced_by(pod, self._pod)
         if pod.is_terminating:
+            text = f"{what} is in use by {name}, which is terminating"
             advice = "this pod starts once that pod has ended"
-            return Wait(WaitState.TERMINATING, what, f"{text}, which is terminating", advice, name, is_of_update)
+            return Wait(WaitState.TERMINATING, what, text, advice, name, is_of_update)
         if pool and slot and not self._is_entitled(holding, pod, pool, slot):
-            text += f", which is no longer entitled to it in {pool.object_title}"
+            text = f"{what} is in use by {name}, which is no longer entitled to it in {pool.object_title}"
             return Wait(WaitState.NOT_ENTITLED, what, text, self._how_to_recreate(holding), name)
         if _workloads.is_old_pod(pod, self._pod):
-            text += ", the old pod, which ends only once this one is ready, so the update cannot finish"
+            text = (
+                f"{what} is in use by {name}, the old pod, which ends only once this one is ready, "
+                "so the update cannot finish"
+            )
             return Wait(WaitState.OLD_POD, what, text, _workloads.end_old_pod_first(self._pod), name, is_of_update)
-        return Wait(WaitState.IN_USE, what, text, _how_to_run_both(pool, slot), name)
+        return Wait(WaitState.IN_USE, what, f"{what} is in use by {name}", _how_to_run_both(pool, slot), name)
 
     def _node_wait(self, holding: _Holding) -> Wait | None:
         what, node = holding.what, self._view.node(holding.node)
         if node is None:
             text = f"node {holding.node} was deleted, and still has {what}"
-            advice = (
-                f"the controller frees it {_GRACE_MINUTES} minutes after the Node and its pods are gone, "
-                "unless graceSeconds sets another time"
-            )
-            if not self._may_name(holding) and holding.reservation:
-                advice += f"; {self._ask_administrator('how to end the wait')}"
-            elif command := _release_command(holding):
-                advice += f"; to end the wait, {if_machine_is_off(command)}"
-            return Wait(WaitState.NODE_DELETED, what, text, advice)
+            return Wait(WaitState.NODE_DELETED, what, text, "; ".join(self._advice_for_deleted_node(holding)))
         if node.is_down:
             text = f"node {node.name} is {node.summary}, and still has {what}"
             return Wait(WaitState.NODE_DOWN, what, text, node.advice)
         return None
+
+    def _advice_for_deleted_node(self, holding: _Holding) -> Iterator[str]:
+        yield (
+            f"the controller frees it {_GRACE_MINUTES} minutes after the Node and its pods are gone, "
+            "unless graceSeconds sets another time"
+        )
+        if not self._may_name(holding) and holding.reservation:
+            yield self._ask_administrator("how to end the wait")
+        elif command := _release_command(holding):
+            yield f"to end the wait, {if_machine_is_off(command)}"
 
     def _reserved(self, holding: _Holding, pool: Pool | None) -> Wait | None:
         reservation = holding.reservation
@@ -280,8 +285,8 @@ class Diagnosis:
         if not self._may_name(holding):
             return Wait(WaitState.RESERVED, holding.what, f"{holding.what} is reserved for another namespace", advice)
         text = f"{holding.what} is reserved for {reservation.owner} of namespace {reservation.namespace}"
-        advice += f"; or, if that can do without the address, delete AddressReservation {reservation.name}"
-        return Wait(WaitState.RESERVED, holding.what, text, advice)
+        alternative = f"if that can do without the address, delete AddressReservation {reservation.name}"
+        return Wait(WaitState.RESERVED, holding.what, text, f"{advice}; or, {alternative}")
 
     def _is_entitled(self, holding: _Holding, pod: Pod, pool: Pool, slot: Slot) -> bool:
         if holding.namespace != self._pod.namespace:  # An item has one namespace.

@@ -62,12 +62,22 @@ def consequences(network: Translation, old_spec: JsonObject) -> Iterator[str]:
         fixed = [item for item in items(object_at(network.pool, "spec")) if item.allows_standby]
         for before, item in zip(old.with_failover(fixed), new.with_failover(fixed), strict=True):
             if before != item:
-                seconds = item.failover_seconds
-                effect = f"fails over after {seconds} s" if seconds else "no longer fails over"
-                yield f"the fixed address {item.slots[0]} of network {network.name} {effect}, also with running pods"
+                yield _effect_on_item(network.name, item)
     elif old != new:
-        effect = f"fail over after {new.failover_seconds} s" if new.failover_seconds else "no longer fail over"
-        yield f"fixed addresses of network {network.name} {effect}, also those of running pods"
+        yield _effect_on_network(network.name, new.failover_seconds)
+
+
+def _effect_on_item(network: str, item: FixedItem) -> str:
+    address = f"the fixed address {item.slots[0]} of network {network}"
+    if item.failover_seconds:
+        return f"{address} fails over after {item.failover_seconds} s, also with running pods"
+    return f"{address} no longer fails over, also with running pods"
+
+
+def _effect_on_network(network: str, seconds: int) -> str:
+    if seconds:
+        return f"fixed addresses of network {network} fail over after {seconds} s, also those of running pods"
+    return f"fixed addresses of network {network} no longer fail over, also those of running pods"
 
 
 def items(pool_spec: JsonObject) -> Sequence[FixedItem]:

@@ -120,8 +120,10 @@ class FixedLinks:
     def _report(self, request: AssignAddresses, pool: Pool, kept: _jobs.Kept) -> None:
         """Write an event on a pod that does not get the address which its labels ask for."""
         pod = PodRef(request.allocation.claim_namespace, request.pod_name, request.pod_uid)
-        message = f"this pod gets an ordinary address of {pool.object_title}, because {kept}"
-        message += f"; if that is intended, give it the label {EXEMPT_LABEL}, and otherwise an item of its own"
+        message = (
+            f"this pod gets an ordinary address of {pool.object_title}, because {kept}; "
+            f"if that is intended, give it the label {EXEMPT_LABEL}, and otherwise an item of its own"
+        )
         event = functools.partial(warn, self.cluster, pod.reference, _KEPT_REASON, message, component=self.driver)
         self.warnings.add(request, event)
 
