@@ -1,9 +1,10 @@
-"""Reads from a ResourceClaim what the agent reports about its prepared devices, for controllers and commands."""
+"""Reads from a ResourceClaim which devices it has, and what the agent reports about the prepared ones."""
 
 import contextlib
 from collections.abc import Sequence
 from dataclasses import dataclass
 from ipaddress import ip_interface
+from typing import NamedTuple
 
 from dragoman_hookspecs import (
     AllocatedNetwork,
@@ -19,9 +20,11 @@ from dragoman_kit._status_data import HolderReport, StatusData
 from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
 
 __all__ = [
+    "AllocatedDevice",
     "HolderReport",
     "ReportedDevice",
     "StatusData",
+    "allocated_devices",
     "claim_names",
     "classes_by_request",
     "device_classes",
@@ -30,6 +33,33 @@ __all__ = [
     "reported_devices",
     "reported_network",
 ]
+
+_DEVICE_KEYS = ("driver", "pool", "device", "shareID")
+
+
+class AllocatedDevice(NamedTuple):
+    """A result of a claim's allocation, with its class and parameters. A malformed field is empty."""
+
+    request: str
+    driver: str
+    pool: str
+    name: str
+    share_id: str | None
+    is_admin: bool
+    """Whether it is allocated for admin access."""
+    device_class: str
+    config: Sequence[JsonObject]
+    """The allocation's ``config``, for all its devices."""
+
+    @property
+    def parameters(self) -> JsonObject:
+        """The merged parameters, as written. Only reading these can fail for a malformed claim."""
+        of_class, of_claim = select_parameters(self.config, self.driver, self.request)
+        return merge_parameters([*of_class, *of_claim])
+
+    def has_status(self, entry: JsonObject) -> bool:
+        """Return whether an entry of ``status.devices`` is this device's."""
+        return (self.driver, self.pool, self.name, self.share_id) == tuple(map(entry.get, _DEVICE_KEYS))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -172,6 +202,20 @@ def classes_by_request(claim: JsonObject) -> dict[str, str]:
     return classes
 
 
+def allocated_devices(claim: JsonObject, driver: str | None = None) -> list[AllocatedDevice]:
+    """Return a claim's devices in the order of its allocation: those of one driver, or all. Never raises."""
+    allocation, classes = object_at(claim, "status", "allocation", "devices"), classes_by_request(claim)
+    config, devices = objects_at(allocation, "config"), []
+    for result in objects_at(allocation, "results"):
+        request, own_driver, pool, name, share_id = (text_at(result, key) for key in ("request", *_DEVICE_KEYS))
+        if driver in (None, own_driver):
+            is_admin, device_class = bool(result.get("adminAccess")), classes.get(request, "")
+            devices.append(
+                AllocatedDevice(request, own_driver, pool, name, share_id or None, is_admin, device_class, config)
+            )
+    return devices
+
+
 def joined_requests(claim: JsonObject) -> set[str]:
     """Return the requests that get the link of another, as when two containers have the limit of one Network.
 
@@ -183,12 +227,12 @@ def joined_requests(claim: JsonObject) -> set[str]:
 
 def reported_devices(claim: JsonObject, driver: str) -> list[ReportedDevice]:
     """Return the driver's devices in a claim of any API version, except for admin access and malformed entries."""
-    devices = []
+    allocated, devices = allocated_devices(claim, driver), []
     for entry in (claim.get("status") or {}).get("devices") or ():
         # The API server validates neither data nor parameters, and one malformed claim must not stop a controller.
         with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError, StopIteration):
             data = StatusData.decode(entry["data"]) if entry["driver"] == driver else None
-            if data and (device := _device(claim, entry, data)):
+            if data and (device := _device(allocated, entry, data)):
                 devices.append(device)
     return devices
 
@@ -203,27 +247,22 @@ def reported_network(
     return allocated_networks.network_of(device_class, record, entry=data.attribute(entries.ATTRIBUTE))
 
 
-def _device(claim: JsonObject, entry: JsonObject, data: StatusData) -> ReportedDevice | None:
-    """Combine a status entry with its allocation result and parameters. Return None for admin access."""
-    allocation = claim["status"]["allocation"]["devices"]
-    network = entry.get("networkData") or {}
-    keys = ("driver", "pool", "device", "shareID")
-    result = next(
-        allocated for allocated in allocation["results"] if all(allocated.get(key) == entry.get(key) for key in keys)
-    )
-    if result.get("adminAccess"):
+def _device(allocated: Sequence[AllocatedDevice], entry: JsonObject, data: StatusData) -> ReportedDevice | None:
+    """Combine a status entry with its allocated device. Return None for admin access, or no class."""
+    device = next(candidate for candidate in allocated if candidate.has_status(entry))
+    if device.is_admin or not device.device_class:
         return None
 
-    config, device_class = allocation.get("config") or (), _device_class(claim, result["request"])
-    of_class, of_claim = select_parameters(config, result["driver"], result["request"])
-    record = allocated_networks.recorded(config, result["request"], device_class)
+    network = entry.get("networkData") or {}
+    of_class, of_claim = select_parameters(device.config, device.driver, device.request)
+    record = allocated_networks.recorded(device.config, device.request, device.device_class)
     conditions = entry.get("conditions") or ()
     drifted = (condition for condition in conditions if condition.get("reason") == "Drifted")
     return ReportedDevice(
-        name=str(result["device"]),
-        request=str(result["request"]),
-        device_class=device_class,
-        network=reported_network(data, device_class, record),
+        name=device.name,
+        request=device.request,
+        device_class=device.device_class,
+        network=reported_network(data, device.device_class, record),
         report_as=str((merge_parameters(of_class).get("reportAs") or {}).get("name", "")),
         pod_uid=data.attachment.pod_uid if data.attachment else "",
         interface=str(network.get("interfaceName") or ""),
@@ -233,11 +272,3 @@ def _device(claim: JsonObject, entry: JsonObject, data: StatusData) -> ReportedD
         data=entry["data"],
         drift=next((str(condition.get("message") or "Drifted") for condition in drifted), ""),
     )
-
-
-def _device_class(claim: JsonObject, request: str) -> str:
-    name, _, subrequest = request.partition("/")
-    spec = next(candidate for candidate in claim["spec"]["devices"]["requests"] if candidate["name"] == name)
-    if subrequest:
-        spec = next(candidate for candidate in spec["firstAvailable"] if candidate["name"] == subrequest)
-    return str(spec.get("exactly", spec)["deviceClassName"])  # v1beta1, in old files, has no "exactly"

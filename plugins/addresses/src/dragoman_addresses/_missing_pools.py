@@ -7,11 +7,12 @@ import contextlib
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
-from dragoman_addresses.model.claims import allocated_config, named_pools
+from dragoman_addresses.model.claims import named_pools
 from dragoman_hookspecs import ExplainStatus, JsonObject, ObjectReader, Problem
+from dragoman_kit.claims import allocated_devices
 from dragoman_kit.commands.kinds import ADDRESS_POOLS, RESOURCE_CLAIMS
 from dragoman_kit.commands.reader import once_per_reader
-from dragoman_kit.json_access import objects_at, text_at
+from dragoman_kit.json_access import text_at
 from dragoman_kit.wording import some
 
 
@@ -46,10 +47,10 @@ def pools_in_use(objects: ObjectReader) -> Sequence[JsonObject] | None:
 
 def _pools_in_effect(request: ExplainStatus, claim: JsonObject) -> Iterator[str]:
     """Yield the pool of each of the claim's devices that the request asks about. A claim may override its class's."""
-    for result in objects_at(claim, "status", "allocation", "devices", "results"):
+    for device in allocated_devices(claim, request.driver):
         # An agent names the pool of its ResourceSlices after the node.
-        if result["driver"] != request.driver or request.node not in ("", result["pool"]):
+        if device.is_admin or request.node not in ("", device.pool):
             continue
         with contextlib.suppress(KeyError, TypeError, ValueError):  # The node reports parameters that it refuses.
-            if name := text_at(allocated_config(claim, result), "addressFrom", "pool"):
+            if name := text_at(device.parameters, "addressFrom", "pool"):
                 yield name

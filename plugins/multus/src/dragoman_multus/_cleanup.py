@@ -6,10 +6,10 @@ from http import HTTPStatus
 from typing import Final
 
 from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, ObjectKind, api_path
+from dragoman_kit.claims import allocated_devices
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import CompactReader
 from dragoman_kit.generated import annotated, annotation
-from dragoman_kit.json_access import object_at
 from dragoman_kit.networks import STATUS_ANNOTATION
 from dragoman_multus._controller.definitions import DRIVER_LABEL
 
@@ -39,8 +39,7 @@ def clean(cluster: Cluster, driver: str) -> Iterator[str]:
 
 def _require_no_claims(reader: CompactReader, driver: str) -> None:
     for claim in reader.require(kinds.RESOURCE_CLAIMS):
-        results = object_at(claim, "status", "allocation", "devices").get("results") or ()
-        if any(result["driver"] == driver for result in results):
+        if allocated_devices(claim, driver):
             raise DragomanError(
                 f"nothing was removed: claim {_name(claim)} holds a device of {driver}. "
                 "Run this command once Dragoman is uninstalled and its claims are deleted"

@@ -18,9 +18,9 @@ from dragoman.settings.kinds import CLUSTER_CONFIGS, NODE_CONFIGS
 from dragoman.status.api_objects import Slice
 from dragoman.status.views import DeviceView
 from dragoman_hookspecs import DragomanError, JsonObject, ObjectKind
+from dragoman_kit.claims import allocated_devices
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import ClusterReader, Forbidden
-from dragoman_kit.json_access import objects_at
 from dragoman_kit.nodes import NodeState
 
 _LEASES: Final = ObjectKind("coordination.k8s.io/v1", "Lease", "leases", namespaced=True)
@@ -81,13 +81,9 @@ class _HoldingClaims:
 
     def __iter__(self) -> Iterator[JsonObject]:
         for claim in self.claims:
-            results = objects_at(claim, "status", "allocation", "devices", "results")
-            if any(map(self._is_wanted, results)):
+            # A DRA pool is named after its node.
+            if any(self.node in (None, device.pool) for device in allocated_devices(claim, self.driver)):
                 yield claim
-
-    def _is_wanted(self, result: JsonObject) -> bool:
-        # A DRA pool is named after its node.
-        return result.get("driver") == self.driver and (self.node is None or result.get("pool") == self.node)
 
 
 def read(reader: ClusterReader, driver: str, node: str | None = None) -> ClusterObjects:

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from dragoman_hookspecs import JsonObject, select_parameters
 from dragoman_kit import entries
-from dragoman_kit.claims import classes_by_request
+from dragoman_kit.claims import allocated_devices
 from dragoman_kit.json_access import objects_at, text_at
 
 
@@ -31,26 +31,22 @@ class ClaimedDevice(NamedTuple):
     @classmethod
     def all_in(cls, claim: JsonObject, driver: str) -> tuple[ClaimedDevice, ...]:
         """Return the driver's devices in a claim's allocation."""
-        classes = classes_by_request(claim)
         statuses = [status for status in objects_at(claim, "status", "devices") if status["driver"] == driver]
         prepared = {
             status["device"]: text_at(status, "data", "advertised", "attributes", entries.ATTRIBUTE, "string")
             for status in statuses
         }
         links = {(status["device"], status.get("shareID")) for status in statuses}
-        config = objects_at(claim, "status", "allocation", "devices", "config")
 
         devices = []
-        for result in objects_at(claim, "status", "allocation", "devices", "results"):
-            if result["driver"] == driver:
-                # The driver's DRA pool is named after the node. Many claims have the same texts.
-                texts = classes.get(result["request"], ""), result["pool"], result["device"]
-                device_class, node, name = map(sys.intern, texts)
-                entry = sys.intern(prepared.get(name, "")) or None
-                of_class, _ = select_parameters(config, driver, result["request"])
-                vlan = next((each["vlan"] for each in of_class if isinstance(each.get("vlan"), int)), 0)
-                has_link = (name, result.get("shareID")) in links and not result.get("adminAccess")
-                devices.append(cls(device_class, node, name, entry, vlan, has_link))
+        for device in allocated_devices(claim, driver):
+            # The driver's DRA pool is named after the node. Many claims have the same texts.
+            device_class, node, name = map(sys.intern, (device.device_class, device.pool, device.name))
+            entry = sys.intern(prepared.get(name, "")) or None
+            of_class, _ = select_parameters(device.config, driver, device.request)
+            vlan = next((each["vlan"] for each in of_class if isinstance(each.get("vlan"), int)), 0)
+            has_link = (name, device.share_id) in links and not device.is_admin
+            devices.append(cls(device_class, node, name, entry, vlan, has_link))
         return tuple(devices)
 
     def may_be_of(self, names: Collection[str], published: Callable[[str], Iterable[Mapping[str, str]]]) -> bool:

@@ -12,7 +12,7 @@ find the same reservation until the pod is edited.
 import hashlib
 import itertools
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from dragoman_addresses.model import _matching
@@ -37,12 +37,10 @@ from dragoman_hookspecs import (
     DeviceError,
     JsonObject,
     api_path,
-    merge_parameters,
-    select_parameters,
 )
 from dragoman_kit import shared_links
-from dragoman_kit.claims import classes_by_request, is_generated
-from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.claims import AllocatedDevice, allocated_devices, is_generated
+from dragoman_kit.json_access import text_at
 from dragoman_kit.pools.fixed import Slot
 lazy from dragoman_kit.commands.workloads import pod_templates
 
@@ -147,44 +145,30 @@ def links_beside(cluster: Cluster, pod: Pod, device: str, known: JsonObject | No
 
 def _devices(claim: JsonObject, name_in_pod: str) -> Iterator[_Device]:
     """Yield the devices of a claim, with the names that ``device_in_pod`` gives them."""
-    allocated, classes = object_at(claim, "status", "allocation", "devices"), classes_by_request(claim)
-    config, results = objects_at(allocated, "config"), objects_at(allocated, "results")
-    links = [_requested_link(config, result, classes.get(result["request"], "")) for result in results]
+    devices = allocated_devices(claim)
+    links = list(map(_requested_link, devices))
     joined = {request for requests in shared_links.joined_requests(links).values() for request in requests}
     if not name_in_pod:  # The scheduler sorts its requests as text, and not in the order of the containers.
-        results = sorted(results, key=lambda result: _matching.natural(result["request"]))
+        devices.sort(key=lambda device: _matching.natural(device.request))
 
-    for request, of_request in itertools.groupby(results, lambda result: result["request"].partition("/")[0]):
-        for position, result in enumerate(of_request):
-            if not (result.get("adminAccess") or result["request"] in joined):
-                parameters, device_class = _parameters(config, result), classes.get(result["request"], "")
+    for request, of_request in itertools.groupby(devices, lambda device: device.request.partition("/")[0]):
+        for position, device in enumerate(of_request):
+            if not (device.is_admin or device.request in joined):
+                parameters = device.parameters
                 source = text_at(parameters, "addressFrom", "pool"), text_at(parameters, "ipamClaim", "name")
-                yield _Device(f"{name_in_pod}/{request}/{position}", result["driver"], device_class, source)
+                yield _Device(f"{name_in_pod}/{request}/{position}", device.driver, device.device_class, source)
 
 
-def allocated_links(claim: JsonObject) -> Iterator[tuple[JsonObject, JsonObject]]:
-    """Yield a claim's allocation results, each with its merged parameters, except those for admin access."""
-    allocated = object_at(claim, "status", "allocation", "devices")
-    for result in objects_at(allocated, "results"):
-        if not result.get("adminAccess"):
-            yield result, _parameters(objects_at(allocated, "config"), result)
-
-
-def _requested_link(config: Sequence[JsonObject], result: JsonObject, device_class: str) -> shared_links.RequestedLink:
+def _requested_link(device: AllocatedDevice) -> shared_links.RequestedLink:
     return shared_links.RequestedLink(
-        request=result["request"],
-        device_class=device_class,
+        request=device.request,
+        device_class=device.device_class,
         # Without a record, the claim does not show whether a share of VFs is a Network's. For any other class, the
         # agent refuses two links of one name before they get addresses.
         is_of_network=True,
-        is_share=bool(result.get("shareID")),
-        pod_if_name=text_at(_parameters(config, result), "podIfName"),
+        is_share=bool(device.share_id),
+        pod_if_name=text_at(device.parameters, "podIfName"),
     )
-
-
-def _parameters(config: Sequence[JsonObject], result: JsonObject) -> JsonObject:
-    of_class, of_claim = select_parameters(config, result["driver"], result["request"])
-    return merge_parameters([*of_class, *of_claim])
 
 
 def blank_reservation(driver: str, pool: str, namespace: str, owner: Owner, device: str) -> Reservation:
@@ -250,13 +234,8 @@ def _pod_claim_name(pod: Pod, claim: JsonObject) -> str:
 def _device(claim: JsonObject, allocation: Allocation, driver: str) -> str:
     """Return ``request/position`` for a device. Device names and the chosen subrequest differ between nodes."""
     request = allocation.request.partition("/")[0]
-    allocated = (claim.get("status") or {}).get("allocation") or {}
-    results = (allocated.get("devices") or {}).get("results") or ()
-    devices = [
-        (result["driver"], result["pool"], result["device"], result.get("shareID"))
-        for result in results
-        if result["request"].partition("/")[0] == request
-    ]
+    of_request = (each for each in allocated_devices(claim) if each.request.partition("/")[0] == request)
+    devices = [(each.driver, each.pool, each.name, each.share_id) for each in of_request]
 
     ours = (driver, allocation.pool, allocation.device.name, allocation.share_id)
     if ours not in devices:

@@ -16,8 +16,14 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
-from dragoman_hookspecs import AddressRole, JsonObject, merge_parameters, select_parameters, values
-from dragoman_kit.claims import StatusData, classes_by_request, device_classes, joined_requests, reported_network
+from dragoman_hookspecs import AddressRole, JsonObject, values
+from dragoman_kit.claims import (
+    StatusData,
+    allocated_devices,
+    device_classes,
+    joined_requests,
+    reported_network,
+)
 from dragoman_kit.commands.kinds import RESOURCE_CLAIMS, collection_paths
 from dragoman_kit.controllers import shared
 from dragoman_kit.json_access import object_at, objects_at, text_at
@@ -139,7 +145,7 @@ def _of_device(
     """Yield the addresses of one entry of a claim's ``status.devices``."""
     network_data = entry.get("networkData") or {}
     metadata = claim["metadata"]
-    config = allocated_config(claim, entry) if data.config is None else data.config
+    config = _allocated_config(claim, entry) if data.config is None else data.config
     pool = sys.intern(str((config.get("addressFrom") or {}).get("pool", "")))
 
     # What the address provider has assigned.
@@ -200,9 +206,8 @@ def _network_name(claim: JsonObject, entry: JsonObject, data: StatusData) -> str
     """Return the name of a device's Network, or "". Agents up to 0.1.9 do not report it, but the class shows it."""
     if data.pod_network:
         return data.pod_network.name
-    results = objects_at(claim, "status", "allocation", "devices", "results")
-    request = next((text_at(result, "request") for result in results if _device(result) == _device(entry)), "")
-    network = reported_network(data, classes_by_request(claim).get(request, ""))
+    device_class = next((device.device_class for device in allocated_devices(claim) if device.has_status(entry)), "")
+    network = reported_network(data, device_class)
     return network.name if network else ""
 
 
@@ -238,21 +243,13 @@ def _sources(config: JsonObject, assigned: Sequence[str], ips: Sequence[str]) ->
     return sources | dict.fromkeys(map(ipset.number, assigned), provider)
 
 
-def allocated_config(claim: JsonObject, entry: JsonObject) -> JsonObject:
-    """Return the parameters of a status entry or an allocation result, as written."""
-    devices = claim["status"]["allocation"]["devices"]
-    results = (
-        candidate
-        for candidate in devices["results"]
-        if _device(candidate) == _device(entry) and not candidate.get("adminAccess")
-    )
-    if (result := next(results, None)) is None:
-        return {}
-
-    of_class, of_claim = select_parameters(devices.get("config") or (), entry["driver"], result["request"])
-    merged = merge_parameters([*of_class, *of_claim])
-    # ``dhcp`` may be written as text, such as "false", which would count as true.
-    return merged | {"dhcp": values.BOOLEAN.normalise(merged.get("dhcp"))}
+def _allocated_config(claim: JsonObject, entry: JsonObject) -> JsonObject:
+    """Return the parameters of a status entry, as written."""
+    for device in allocated_devices(claim):
+        if device.has_status(entry) and not device.is_admin:
+            # ``dhcp`` may be written as text, such as "false", which would count as true.
+            return device.parameters | {"dhcp": values.BOOLEAN.normalise(device.parameters.get("dhcp"))}
+    return {}
 
 
 def pod_of(claim: JsonObject, data: StatusData) -> tuple[str, str]:
@@ -281,15 +278,12 @@ def unreported_nodes(claim: JsonObject) -> frozenset[str]:
     devices = (status.get("allocation") or {}).get("devices") or {}
     configs = (config.get("opaque") or {} for config in devices.get("config") or ())
     drivers = {opaque["driver"] for opaque in configs if _names_pool(opaque.get("parameters"))}
-    reported = {_device(entry) for entry in status.get("devices") or () if _shows_addresses(entry)}
+    reported = [entry for entry in status.get("devices") or () if _shows_addresses(entry)]
     joined = joined_requests(claim)
-    results = (
-        result
-        for result in devices.get("results") or ()
-        if result["driver"] in drivers and result["request"] not in joined
-    )
+    pooled = (device for device in allocated_devices(claim) if device.driver in drivers)
+    unreported = (device for device in pooled if not any(map(device.has_status, reported)))
     # An agent names the pool of its ResourceSlices after the node.
-    return frozenset(result["pool"] for result in results if _device(result) not in reported)
+    return frozenset(device.pool for device in unreported if device.request not in joined)
 
 
 def named_pools(claim: JsonObject) -> tuple[str, ...]:
@@ -300,10 +294,6 @@ def named_pools(claim: JsonObject) -> tuple[str, ...]:
         if _names_pool(parameters):
             names.add(text_at(parameters, "addressFrom", "pool"))
     return tuple(sorted(names))
-
-
-def _device(entry: JsonObject) -> tuple[object, ...]:
-    return tuple(entry.get(key) for key in ("driver", "pool", "device", "shareID"))
 
 
 def _names_pool(parameters: object) -> bool:

@@ -15,7 +15,7 @@ from dragoman_explain._input.workloads import pods_of
 from dragoman_explain._model.cluster_state import FINISHED
 from dragoman_explain._model.store import ALL_WORKLOADS, Key, Store
 from dragoman_hookspecs import JsonObject
-from dragoman_kit.claims import claim_names
+from dragoman_kit.claims import allocated_devices, claim_names
 from dragoman_kit.json_access import object_at, objects_at, text_at
 
 _CLAIM, _TEMPLATE = "ResourceClaim", "ResourceClaimTemplate"
@@ -136,11 +136,7 @@ def _add_own_nodes(live: Live, store: Store) -> None:
 
 def _pools_elsewhere(store: Store, nodes: Collection[str]) -> set[tuple[str, str]]:
     """Return the driver and pool of the devices that are on the network or on other nodes."""
-    pools = {
-        (text_at(result, "driver"), text_at(result, "pool"))
-        for _, claim in store.of_kind(_CLAIM)
-        for result in objects_at(claim.body, "status", "allocation", "devices", "results")
-    }
+    pools = {(each.driver, each.pool) for _, claim in store.of_kind(_CLAIM) for each in allocated_devices(claim.body)}
     for _, slice_ in store.of_kind("ResourceSlice"):
         pools.discard((text_at(slice_.body, "spec", "driver"), text_at(slice_.body, "spec", "pool", "name")))
     # A missing pool that is named after one of these nodes is not elsewhere: it has been withdrawn.

@@ -42,6 +42,7 @@ from dragoman_hookspecs import (
     select_parameters,
 )
 from dragoman_kit import schema
+from dragoman_kit.claims import allocated_devices
 from dragoman_kit.commands.kinds import (
     ADDRESS_POOLS,
     DEVICE_CLASSES,
@@ -426,12 +427,8 @@ class Survey:
 
     @cached_property
     def _holders(self) -> Counter[tuple[str, str]]:
-        return Counter(
-            (text_at(result, "pool"), text_at(result, "device"))
-            for claim in self._claims
-            for result in objects_at(claim, "status", "allocation", "devices", "results")
-            if result.get("driver") == self._driver and not result.get("adminAccess")
-        )
+        devices = (device for claim in self._claims for device in allocated_devices(claim, self._driver))
+        return Counter((device.pool, device.name) for device in devices if not device.is_admin)
 
     @cached_property
     def _classes(self) -> dict[str, JsonObject]:

@@ -14,7 +14,7 @@ from dragoman_allocator import quantity
 from dragoman_hookspecs import ExplainNetwork, InvalidConfig, JsonObject, ObjectKind, Section
 from dragoman_kit import entries
 from dragoman_kit.annotations import FragmentAnnotations
-from dragoman_kit.claims import classes_by_request, device_classes, reported_devices
+from dragoman_kit.claims import allocated_devices, device_classes, reported_devices
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.offers import Survey
 from dragoman_kit.controllers import ClaimedDevice
@@ -106,8 +106,7 @@ def _pods(request: ExplainNetwork, name: str, pool: JsonObject, spec: NetworkSpe
             continue
         namespace = text_at(claim, "metadata", "namespace")
         pods = {text_at(each, "uid"): text_at(each, "name") for each in objects_at(claim, "status", "reservedFor")}
-        results = objects_at(claim, "status", "allocation", "devices", "results")
-        nodes = {text_at(each, "device"): text_at(each, "pool") for each in results}
+        nodes = {device.name: device.pool for device in allocated_devices(claim)}
         devices = [device for device in reported_devices(claim, request.driver) if device.device_class == name]
         if pods and not devices and _is_to_get_link(claim, name, request.driver):
             waiting.append(claim)
@@ -130,10 +129,7 @@ def _pods(request: ExplainNetwork, name: str, pool: JsonObject, spec: NetworkSpe
 
 def _is_to_get_link(claim: JsonObject, name: str, driver: str) -> bool:
     """Return False if the claim has got an alternative of another class, or only admin access."""
-    classes = classes_by_request(claim)
-    results = objects_at(claim, "status", "allocation", "devices", "results")
-    own = (result for result in results if result.get("driver") == driver and not result.get("adminAccess"))
-    return any(classes.get(text_at(result, "request")) == name for result in own)
+    return any(device.device_class == name and not device.is_admin for device in allocated_devices(claim, driver))
 
 
 def _waiting(request: ExplainNetwork, claims: Sequence[JsonObject]) -> Section:
@@ -177,12 +173,9 @@ def _free(request: ExplainNetwork, survey: Survey, needs: Sequence[Need], stored
 
 def _free_links(request: ExplainNetwork, usable: Set[tuple[str, str]]) -> int:
     """Count the links that the devices of these pairs of node and entry can still give."""
-    taken = Counter(
-        (text_at(result, "pool"), text_at(result, "device"))
-        for claim in request.objects.list(kinds.RESOURCE_CLAIMS) or ()
-        for result in objects_at(claim, "status", "allocation", "devices", "results")
-        if result.get("driver") == request.driver and not result.get("adminAccess")
-    )
+    claims = request.objects.list(kinds.RESOURCE_CLAIMS) or ()
+    allocated = (device for claim in claims for device in allocated_devices(claim, request.driver))
+    taken = Counter((device.pool, device.name) for device in allocated if not device.is_admin)
     free = 0
     for body in request.objects.list(kinds.RESOURCE_SLICES) or ():
         node = text_at(body, "spec", "nodeName")

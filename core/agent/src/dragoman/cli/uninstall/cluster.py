@@ -18,6 +18,7 @@ from dragoman.kube.client.versions import DRA_ROOT
 from dragoman.settings.kinds import API_VERSION, NODE_CONFIGS
 from dragoman.status.api_objects import SPEC_BEFORE_UNINSTALL
 from dragoman_hookspecs import DragomanError, JsonObject, api_path, field_selector
+from dragoman_kit.claims import allocated_devices
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import ClusterReader
 from dragoman_kit.wording import some
@@ -121,7 +122,7 @@ class Uninstaller:
 
     async def _require_no_claims(self, drivers: list[str]) -> None:
         def name_if_ours(claim: JsonObject) -> str:
-            is_ours = any(result["driver"] in drivers for result in _results(claim))
+            is_ours = any(device.driver in drivers for device in allocated_devices(claim))
             return "{namespace}/{name}".format_map(claim["metadata"]) if is_ours else ""
 
         names = list(filter(None, await asyncio.to_thread(self.reader.decoded, kinds.RESOURCE_CLAIMS, name_if_ours)))
@@ -190,10 +191,6 @@ def _raise_if_stopped(stopped: asyncio.Event) -> None:
     # and even arrive after the patch that undoes it.
     if stopped.is_set():
         raise DragomanError("not uninstalled: the command was terminated")
-
-
-def _results(claim: JsonObject) -> list[JsonObject]:
-    return list(claim.get("status", {}).get("allocation", {}).get("devices", {}).get("results", ()))
 
 
 def _trimmed(pod: JsonObject) -> JsonObject:

@@ -20,13 +20,14 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from dragoman_addresses.model import _fixed, _jobs
-from dragoman_addresses.model._identity import Identity, allocated_links, machine_instance
+from dragoman_addresses.model._identity import Identity, machine_instance
 from dragoman_addresses.model._pod import Pod, PodRef
 from dragoman_addresses.model._reservations import Reservation, find_claim
 from dragoman_addresses.model.spec import Pool
 from dragoman_addresses.pool._waiting import AddressHeld
 from dragoman_addresses.pool._warning_checks import WarningChecks
 from dragoman_hookspecs import AddressLease, AssignAddresses, Cluster, DeviceError
+from dragoman_kit.claims import allocated_devices
 from dragoman_kit.controllers import warn
 from dragoman_kit.json_access import list_at, objects_at, text_at
 from dragoman_kit.pools import ipset
@@ -137,9 +138,10 @@ class FixedLinks:
             if claim is None or users[:1] not in ([], [request.pod_uid]):
                 continue
 
-            for result, parameters in allocated_links(claim):
+            for device in allocated_devices(claim, self.driver):
+                parameters = device.parameters
                 source = text_at(parameters, "addressFrom", "pool")
-                if result["driver"] != self.driver or source in ("", own.name) or parameters.get("ipamClaim"):
+                if device.is_admin or source in ("", own.name) or parameters.get("ipamClaim"):
                     continue
                 # That link's own prepare reports a pool that it cannot use, or an invalid address.
                 with contextlib.suppress(DeviceError, ValueError):
@@ -148,10 +150,10 @@ class FixedLinks:
                         other = replace(
                             allocation,
                             claim_uid=claim["metadata"]["uid"],
-                            request=result["request"],
-                            pool=result["pool"],
-                            device=replace(allocation.device, name=result["device"]),
-                            share_id=result.get("shareID"),
+                            request=device.request,
+                            pool=device.pool,
+                            device=replace(allocation.device, name=device.name),
+                            share_id=device.share_id,
                         )
                         yield _OtherLink(name, AddressLease.of(other).id, pool, slots)
 
