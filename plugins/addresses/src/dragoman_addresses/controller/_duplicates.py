@@ -1,6 +1,6 @@
 """Reports IP and MAC addresses that are used twice on one network: as an event for each pod, a problem, and a metric.
 
-``_conflicts`` finds them. Only the MACs and the address segments (``_segments``) that have changed are searched again.
+``model._conflicts`` finds them. Only the MACs and the segments (``_segments``) that have changed are searched again.
 """
 
 import time

@@ -1,4 +1,4 @@
-"""Refuses, on a node, the static addresses that belong to an AddressPool. The rule is in ``_static``."""
+"""Refuses, on a node, the static addresses that belong to an AddressPool. The rule is in ``model._static``."""
 
 import math
 import socket
