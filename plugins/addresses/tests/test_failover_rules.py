@@ -7,7 +7,7 @@ import pytest
 from dragoman_addresses.controller._failover import rules
 from dragoman_addresses.controller._failover.facts import Cause, Memory, Observed, Standby
 from dragoman_addresses.controller._failover.rules import HolderState, Notice
-from dragoman_addresses.controller._link_roles import FixedLink
+from dragoman_addresses.controller._link_roles import FixedLink, fixed_links
 from dragoman_addresses.controller._namespace_pods import PodRecord
 from dragoman_addresses.model import _failover
 from dragoman_addresses.model._reservations import FIXED, Holder, Owner, new_reservation
@@ -15,7 +15,7 @@ from dragoman_addresses.model.spec import StoredPool
 from dragoman_kit.claims import HolderReport
 from dragoman_kit.nodes import NodeState
 from dragoman_kit.pools.holders import FAILOVER_ANNOTATION
-from tests.objects.addresses import address_pool
+from tests.objects.addresses import address_pool, claim, with_fixed
 
 READY = PodRecord(uid="p", is_ready=True)
 UNREADY = PodRecord(uid="p")
@@ -32,7 +32,7 @@ LINK = FixedLink(
     works=True,
 )
 MUTED, DEAD = replace(LINK, is_muted=True), replace(LINK, is_muted=True, works=False)
-NO_ROLE = replace(LINK, has_role=False)
+NO_ROLE, LIMITED = replace(LINK, has_role=False), replace(LINK, is_rate_limited=True)
 DOWN, NOT_READY = NodeState(name="a", ready="Unknown"), NodeState(name="a", ready="False")
 
 
@@ -65,6 +65,8 @@ def standby(uid, pod=READY, created="", answers=None, node="b"):
         (holder(answers=False, node=NOT_READY), Cause.SILENT, 0, True),
         (holder(answers=False, link=MUTED), Cause.STILL_MUTED, 15, True),
         (holder(answers=False, link=NO_ROLE), None, 3, False),
+        (holder(answers=False, link=LIMITED), None, 3, False),
+        (holder(answers=False, link=LIMITED, node=DOWN), Cause.NODE_NOT_READY, 0, True),
         (holder(seconds=0, pod=UNREADY), Cause.UNREADY, 10, False),
         (holder(seconds=0, pod=UNREADY, returns=2), Cause.UNREADY, 40, False),
         (holder(seconds=0, pod=UNREADY, returns=2000), Cause.UNREADY, 3600, False),
@@ -75,6 +77,21 @@ def standby(uid, pod=READY, created="", answers=None, node="b"):
 )
 def test_a_failure_has_a_cause_and_a_timeout(state, cause, timeout, is_displaced):
     assert (state.cause, state.timeout, state.is_displaced) == (cause, timeout, is_displaced)
+
+
+@pytest.mark.parametrize(
+    ("reported", "is_limited"),
+    [
+        ({"consumedCapacity": {"links": "1"}}, False),
+        ({"consumedCapacity": {"links": "1", "bandwidth": "1M"}}, True),
+        ({"config": {"rateLimit": {"ingress": 100_000}}}, True),
+    ],
+)
+def test_a_claim_shows_whether_its_link_has_a_rate_limit(reported, is_limited):
+    body = with_fixed(claim("dns", "192.0.2.53/24", pool="lan"), "active")
+    body["status"]["devices"][0]["data"] |= reported
+
+    assert [link.is_rate_limited for link in fixed_links(body)] == [is_limited]
 
 
 @pytest.mark.parametrize(

@@ -98,6 +98,8 @@ class StatusData(_Part, frozen=True, kw_only=True):
     """Has the ``name`` of the device's Network. Agents up to 0.1.9 do not write it, so ask ``ReportedDevice``."""
     config: JsonObject | None = None
     """The parameters in effect."""
+    consumed_capacity: JsonObject | None = None
+    """Its share of a shared device, by the capacity's name."""
     device: JsonObject | None = None
     """The manager's state."""
     host_link: str | None = None
@@ -153,6 +155,12 @@ class StatusData(_Part, frozen=True, kw_only=True):
     def lacks_carrier(self) -> bool:
         """Whether its link in the pod is dead. The agent reports that only for a link that has a role."""
         return self.attachment is not None and self.attachment.lacks_carrier
+
+    @property
+    def is_rate_limited(self) -> bool:
+        """Whether its link has a ``rateLimit`` or reserved bandwidth."""
+        capacities = {name.rpartition("/")[2] for name in self.consumed_capacity or ()}
+        return "bandwidth" in capacities or bool(self.config and self.config.get("rateLimit"))
 
     @property
     def holder_report(self) -> HolderReport | None:

@@ -71,6 +71,8 @@ OF_NODES = {"type": "bridge", "entry": {"gatewayAddresses": ["192.0.2.1/24"]}}
         (ROUTED | {"fixed": [ROUTER]}, "none, because no fixed address has a gateway other than itself", True),
         (ROUTED | {"fixed": [DNS, ROUTER]}, "192.0.2.1, so", True),
         (ROUTED | {"type": "ipvlan", "entry": {"mode": "l3"}}, "none, because a link in ipvlan's l3 modes", True),
+        (ROUTED | {"parameters": {"rateLimit": {"ingress": "1M"}}}, "none, because a link with a rate limit", True),
+        (ROUTED | {"entry": {"bandwidth": "1G"}}, "none, because a link with a rate limit", True),
     ],
 )
 def test_the_witness_or_the_node_decides_when_an_address_leaves_a_dead_node(spec, start, waits_for_the_node):
@@ -83,3 +85,10 @@ def test_a_standby_from_before_the_gateways_is_named_and_without_failover_no_wit
     standby = member("dns-a", 53, "standby", namespace="infra")
     assert "recreate infra/dns-a" in section(standby, key="witness", fixed=[DNS], **ROUTED)["summary"]
     assert section(key="witness", fixed=[DNS], gateways=["192.0.2.1"]) is None
+
+
+def test_a_holder_whose_claim_sets_a_rate_limit_is_named():
+    holder = member("dns-a", 53, "active", namespace="infra", rateLimit={"egress": 10**6})
+    assert (
+        "infra/dns-a, whose link has a rate limit" in section(holder, key="witness", fixed=[DNS], **ROUTED)["summary"]
+    )

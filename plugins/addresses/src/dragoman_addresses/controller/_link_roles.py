@@ -25,6 +25,7 @@ class FixedLink:
     is_muted: bool
     works: bool
     """Whether it is in its pod, and has carrier."""
+    is_rate_limited: bool = False
     holder_report: HolderReport | None = None
 
 
@@ -48,6 +49,7 @@ def fixed_links(claim: JsonObject) -> tuple[FixedLink, ...]:
             is_standby=data.is_standby,
             is_muted=data.is_muted,
             works=data.attachment is not None and not data.lacks_carrier,
+            is_rate_limited=data.is_rate_limited,
             holder_report=data.holder_report,
         )
         links.append(link)

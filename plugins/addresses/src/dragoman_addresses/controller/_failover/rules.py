@@ -107,8 +107,8 @@ class HolderState:
             return Cause.UNREADY if pod and not pod.is_ready else None
 
         causes = {
-            # A muted link is silent too, and a link without a role would keep the address.
-            Cause.SILENT: self.answers is False and self.can_be_muted and not (self.is_muted or self.is_node_down),
+            # A link without a role would keep the address.
+            Cause.SILENT: self.answers is False and self.must_answer and self.can_be_muted and not self.is_node_down,
             Cause.NODE_NOT_READY: not is_node_ready(self.node),
             Cause.STILL_MUTED: link and link.works and link.is_muted,
             Cause.TERMINATING: pod is None or pod.is_terminating,
@@ -123,9 +123,9 @@ class HolderState:
         return self.link is None or self.link.has_role
 
     @property
-    def is_muted(self) -> bool:
-        """Whether its agent reports its link as muted."""
-        return self.link is not None and self.link.is_muted
+    def must_answer(self) -> bool:
+        """Whether its silence is a failure. A muted link is silent too, and a rate limit under load drops questions."""
+        return self.link is None or not (self.link.is_muted or self.link.is_rate_limited)
 
     @property
     def is_node_down(self) -> bool:
