@@ -73,8 +73,8 @@ def pod():
         pytest.param(each.node, (each.devices, each.links), id=f"{each}-node")
         for each in NODES_WITH_OBJECTS + WITH_OPTIONS
     ]
-    + [pytest.param(each.cards, (4, 3), id=f"{each}-cards") for each in RELEASES[:-1]]
-    + [pytest.param(each.path("bond.db"), (3, 3), id=f"{each}-bond") for each in SINCE_0_1_2[:-1]],
+    + [pytest.param(each.cards, (4, 3), id=f"{each}-cards") for each in RELEASES]
+    + [pytest.param(each.path("bond.db"), (3, 3), id=f"{each}-bond") for each in SINCE_0_1_2],
 )
 def test_the_ledger_opens_whole(file, counts):
     query = "SELECT claim_uid, request, document FROM "
@@ -191,7 +191,7 @@ def test_a_dhcp_lease_is_renewed_and_released(stored, pod, tmp_path):
 
 
 @pytest.mark.kernel
-@pytest.mark.parametrize("stored", RELEASES[:-1], ids=str)
+@pytest.mark.parametrize("stored", RELEASES, ids=str)
 @pytest.mark.parametrize(("name", "index", "vlan", "driver"), [("link", 0, 100, "igbvf"), ("vfio", 1, 200, "vfio-pci")])
 def test_a_vf_is_recovered_after_a_reboot_and_freed(stored, tmp_path, name, index, vlan, driver):
     record = replace(records(stored.cards)[name], snapshot=None, attached=None, netns=None)

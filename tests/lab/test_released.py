@@ -39,7 +39,7 @@ def nodes(bench, record):
     return {node.path for node in bench.describe("container_edits", record).device_nodes}
 
 
-@pytest.mark.parametrize("stored", RELEASES[:-1], ids=str)
+@pytest.mark.parametrize("stored", RELEASES, ids=str)
 def test_vfs_are_recovered_and_freed(stored, tmp_path):
     vfs.create(2)
     bench = start(dragoman_sriov.plugin, tmp_path)
@@ -57,7 +57,7 @@ def test_vfs_are_recovered_and_freed(stored, tmp_path):
     assert vfs.driver(0) == vfs.driver(1) == "igbvf"
 
 
-@pytest.mark.parametrize("stored", RELEASES[:-1], ids=str)
+@pytest.mark.parametrize("stored", RELEASES, ids=str)
 def test_an_attached_nic_with_rdma_is_verified_and_returns_with_its_configuration(stored, tmp_path):
     bench = start(dragoman_netdev.plugin, tmp_path)
     with rdma_devices(NICS["pf2"].path), netns.pod() as pod:
@@ -72,7 +72,7 @@ def test_an_attached_nic_with_rdma_is_verified_and_returns_with_its_configuratio
     sh("ip rule del priority 100; ip neighbour flush dev pf2 nud permanent")
 
 
-@pytest.mark.parametrize("stored", RELEASES[:-1], ids=str)
+@pytest.mark.parametrize("stored", RELEASES, ids=str)
 @needs(QUEUE_LEASES)
 def test_a_queue_is_leased_again_and_freed(stored, tmp_path):
     add_netdevsim("ens1f0")
@@ -87,7 +87,7 @@ def test_a_queue_is_leased_again_and_freed(stored, tmp_path):
         bench.free(bench.detach(record, pod.netns))
 
 
-@pytest.mark.parametrize("stored", SINCE_0_1_2[:-1], ids=str)
+@pytest.mark.parametrize("stored", SINCE_0_1_2, ids=str)
 def test_a_bond_in_a_running_pod_gets_its_member_back_and_is_recreated_as_it_was(stored, tmp_path):
     was, bench = json.loads(stored.path("bond.json").read_text()), start(dragoman_bond.plugin, tmp_path)
     with netns.pod() as pod:
