@@ -4,6 +4,7 @@ import pytest
 
 from dragoman_check._check import findings, upgrade_notes
 from dragoman_check._check.results import Results
+from dragoman_kit.annotations import PoolRecord, with_record
 from dragoman_kit.commands.manifests import Manifest
 
 DRIVER = "net.dragoman.dev"
@@ -28,6 +29,22 @@ def device_class(parameters, annotations=None, driver=DRIVER):
     )
 
 
+def fixed_pool(*addresses, failover=0):
+    item = {"namespace": "shop", "podLabels": {"app": "hub"}, "addresses": addresses or ["192.0.2.5"]}
+    stored = pool(OF_NETWORK, fixed=[item | {"addresses": list(item["addresses"])}])
+    return with_record(stored, PoolRecord(failover_seconds=failover))
+
+
+def workload(kind, app="hub", init=(), **spec):
+    pod = {"containers": [{"name": "app"}], "initContainers": list(init)}
+    template = {"metadata": {"labels": {"app": app}}, "spec": pod}
+    version = "batch/v1" if kind == "Job" else "apps/v1"
+    metadata = {"name": "hub", "namespace": "shop"}
+    return {"apiVersion": version, "kind": kind, "metadata": metadata, "spec": {"template": template, **spec}}
+
+
+NO_SURGE = {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}
+MESH = {"name": "mesh", "securityContext": {"capabilities": {"add": ["NET_ADMIN"]}}}
 QUIET = {"detectConflicts": False, "routes": [{"destination": "default"}]}
 CLOSED = body("Network", "red", {"parent": "eth1", "vlan": 100, "namespaces": ["red"]})
 CASES = {
@@ -57,6 +74,16 @@ CASES = {
     "a router": ([pool(fixed=[{"forwarding": True}], **QUIET)], [("own", "router pod")]),
     "a closed class": ([device_class({"namespaces": ["red"]})], [("fast", "named claim")]),
     "a closed VLAN": ([CLOSED, device_class({"mtu": 1400})], [("red", "VLAN tag")]),
+    "an update that surges": ([fixed_pool(), workload("Deployment")], []),
+    "an update without surge": ([fixed_pool(), workload("Deployment", strategy=NO_SURGE)], [("hub", "still ending")]),
+    "Recreate": ([fixed_pool(), workload("Deployment", init=[MESH], strategy={"type": "Recreate"})], []),
+    "other labels": ([fixed_pool(), workload("Deployment", app="web", strategy=NO_SURGE)], []),
+    "a mesh": ([fixed_pool(), workload("Deployment", init=[MESH])], [("hub", "init container")]),
+    "a sidecar": ([fixed_pool(), workload("Deployment", init=[MESH | {"restartPolicy": "Always"}])], []),
+    "a Job with failover": ([fixed_pool(failover=3), workload("Job")], [("hub", "never stand by")]),
+    "a Job with a list": ([fixed_pool("192.0.2.5-192.0.2.9"), workload("Job")], [("hub", "the ranges")]),
+    "no witness": ([fixed_pool(failover=3), body("Network", "own", {})], [("own", "add gateways")]),
+    "a witness": ([fixed_pool(failover=3), body("Network", "own", {"gateways": ["192.0.2.1"]})], []),
 }
 
 

@@ -5,20 +5,24 @@ function. Remove it in the release after, since users upgrade one release at a t
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
 from ipaddress import ip_network
 from typing import Final, NamedTuple
 
 from dragoman_check._check.results import Results
-from dragoman_hookspecs import JsonObject, values
+from dragoman_hookspecs import InvalidConfig, JsonObject, values
 from dragoman_kit import namespace_access
-from dragoman_kit.annotations import GeneratedAnnotations
+from dragoman_kit.annotations import GeneratedAnnotations, PoolAnnotations
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.manifests import Manifest
-from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.commands.workloads import PodTemplate, pod_templates
+from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
 from dragoman_kit.networks import stays_on_link
+from dragoman_kit.pools.fixed import FixedItem, first_match
 from dragoman_kit.pools.kinds import PROVIDER
+from dragoman_kit.pools.spec import read_spec
 
 RELEASE: Final = "0.1.11"
 
@@ -76,6 +80,26 @@ class _Stored:
             if parameters and source and not marks.network:
                 classes.append(_Class(source, parameters))
         return classes
+
+    @cached_property
+    def fixed(self) -> dict[str, tuple[FixedItem, ...]]:
+        """The items of ``fixed``, by the name of each valid pool that has any."""
+        by_pool = {}
+        for pool in self.of_kind(kinds.ADDRESS_POOLS.kind):
+            with suppress(InvalidConfig):  # The check of pools reports that.
+                if items := read_spec(_spec(pool)).fixed:
+                    by_pool[_name(pool)] = PoolAnnotations(pool.body).record.with_failover(items)
+        return by_pool
+
+    def with_fixed_address(self, *workload_kinds: str) -> Iterator[tuple[Manifest, PodTemplate, FixedItem]]:
+        """Yield the workloads of these kinds, with each item that their pods match."""
+        workloads = (each for kind in workload_kinds for each in self.of_kind(kind)) if self.fixed else ()
+        for workload in workloads:
+            namespace = text_at(workload.body, "metadata", "namespace")
+            for template in pod_templates(workload.body):
+                labels = object_at(template.body, "metadata", "labels")
+                matches = (first_match(items, namespace, labels, None) for items in self.fixed.values())
+                yield from ((workload, template, item) for item in matches if item)
 
 
 def add(results: Results, objects: Sequence[Manifest]) -> None:
@@ -153,12 +177,45 @@ def _closed_vlans(stored: _Stored) -> _Notes:
             yield network, change
 
 
+def _updates(stored: _Stored) -> _Notes:
+    for deployment, template, item in stored.with_fixed_address("Deployment"):
+        if not item.allows_standby:
+            continue
+        address, rolls = item.slots[0], text_at(_spec(deployment), "strategy", "type") != "Recreate"
+        if rolls and not (template.keeps_old or item.fails_over):
+            overlap = f"an update's new pod stands by for {address} while the old one is still ending"
+            yield deployment, f"{overlap}; if the two must not run at once, use the strategy Recreate"
+        if (rolls or item.fails_over) and any(
+            map(_sets_up_network, objects_at(template.body, "spec", "initContainers"))
+        ):
+            change = f"its init container no longer keeps a pod from standing by for {address}, so two pods can run"
+            yield deployment, f"{change} at once; recreate the pod that has the address, so that it can give way"
+
+
+def _jobs(stored: _Stored) -> _Notes:
+    for job, _, item in stored.with_fixed_address("Job", "CronJob"):
+        if item.fails_over:
+            yield job, f"its pods never stand by for {item.slots[0]}, despite failoverSeconds"
+        elif len(item.slots) > 1:
+            yield job, "its pods use the ranges only if workloads have had all addresses of their item of fixed"
+
+
+def _witness(stored: _Stored) -> _Notes:
+    for network in stored.of_kind("Network"):
+        fails_over = any(item.fails_over for item in stored.fixed.get(_name(network), ()))
+        if fails_over and not _spec(network).get("gateways"):
+            yield network, "an address can leave a dead node within seconds; add gateways, and recreate the standbys"
+
+
 _CHANGES: Final[Sequence[Callable[[_Stored], _Notes]]] = (
     _default_probe,
     _requested_probe,
     _routing,
     _named_claims,
     _closed_vlans,
+    _updates,
+    _jobs,
+    _witness,
 )
 
 
@@ -173,6 +230,13 @@ def _spec(manifest: Manifest) -> JsonObject:
 def _detects(fields: JsonObject) -> bool | None:
     written = fields.get("detectConflicts")
     return None if written is None else values.BOOLEAN.normalise(written) is True
+
+
+def _sets_up_network(init_container: JsonObject) -> bool:
+    """Return whether an init container may configure links, and ends before the program starts."""
+    security = object_at(init_container, "securityContext")
+    may_configure = security.get("privileged") is True or "NET_ADMIN" in list_at(security, "capabilities", "add")
+    return may_configure and init_container.get("restartPolicy") != "Always"
 
 
 def _is_multicast(destination: str) -> bool:
