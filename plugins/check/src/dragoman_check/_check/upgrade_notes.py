@@ -185,9 +185,8 @@ def _updates(stored: _Stored) -> _Notes:
         if rolls and not (template.keeps_old or item.fails_over):
             overlap = f"an update's new pod stands by for {address} while the old one is still ending"
             yield deployment, f"{overlap}; if the two must not run at once, use the strategy Recreate"
-        if (rolls or item.fails_over) and any(
-            map(_sets_up_network, objects_at(template.body, "spec", "initContainers"))
-        ):
+        init_containers = objects_at(template.body, "spec", "initContainers")
+        if (rolls or item.fails_over) and any(map(_sets_up_network, init_containers)):
             change = f"its init container no longer keeps a pod from standing by for {address}, so two pods can run"
             yield deployment, f"{change} at once; recreate the pod that has the address, so that it can give way"
 
