@@ -103,7 +103,7 @@ AREAS = {
             ),
             "plugins/addresses/tests/pool/test_reservation_rules.py",
             "plugins/addresses/tests/test_failover_rules.py",
-            *(f"core/kit/tests/pod/test_{name}.py" for name in ("arp_schedule", "probe")),
+            *(f"core/kit/tests/pod/test_{name}.py" for name in ("arp_schedule", "holder_search", "probe")),
             "tests/failover",
         ),
         survivors=0,

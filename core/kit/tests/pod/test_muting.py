@@ -74,6 +74,12 @@ def test_a_standby_hears_the_holder_and_forgets_it_once_that_is_gone(lan):
     check_probe(lan)
 
 
+def test_a_standby_finds_its_address_on_its_own_parent_which_never_hears_the_probe(lan, host):
+    lan.attach()
+    ip(f"address add {ADDRESSES[0]} dev parent")
+    assert lan.probe() == {V4: host.link("parent").mac}
+
+
 @pytest.mark.parametrize("rate_limit", [None, RateLimit(ingress=10**8)])
 def test_a_holder_that_is_muted_receives_nothing_until_it_is_unmuted(lan, rate_limit):
     lan.attach(muted=False, rate_limit=rate_limit)
