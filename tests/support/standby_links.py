@@ -20,6 +20,8 @@ V4, V6 = "192.0.2.10", "2001:db8::10"
 ADDRESSES = (f"{V4}/24", f"{V6}/64")
 CLIENT = {V4: "192.0.2.1", V6: "2001:db8::1"}
 ARP, IPV4, IPV6, EXPERIMENT = 0x0806, 0x0800, 0x86DD, 0x88B5
+NO_NOTIFICATIONS = {"interface_sysctl_ipv4": {"arp_notify": "0"}, "interface_sysctl_ipv6": {"ndisc_notify": "0"}}
+"""The parameters with which the agent attaches a standby, so that only the agent announces its addresses."""
 _PARENT = "link add parent up type veth peer name switch"
 _CABLING = {
     "whole link": ["link add {} type veth peer name switch"],
@@ -188,11 +190,12 @@ def check_questions(lan):
         wait_for_announcements(lan, capture)
 
 
-def wait_for_announcements(lan, capture):
+def wait_for_announcements(lan, capture, *, router=False):
+    flags_and_target = bytes([0xA0 if router else 0x20, 0, 0, 0]) + ip_address(V6).packed  # 0x20: override
     lan.wait_for(
         capture,
         arp=lambda frame: frame[28:32] == frame[38:42] == ip_address(V4).packed,
-        advertisement=lambda frame: is_icmpv6(frame, 136) and frame[62:78] == ip_address(V6).packed,
+        advertisement=lambda frame: is_icmpv6(frame, 136) and frame[58:78] == flags_and_target,
     )
 
 

@@ -1,6 +1,7 @@
 """A node whose links have roles, with a provider that a test steers and a wire that records what the links do."""
 
 import asyncio
+from dataclasses import replace
 
 from dragoman.aio.tasks import cancel_and_wait
 from dragoman.plugins.hooks.addresses import AddressHooks
@@ -25,6 +26,8 @@ class Provider(AddressHooks):
         self.reaches_server = True
         self.is_pushing = True
         self.calls = 0
+        self.assigned = AssignedAddresses(addresses=("192.0.2.50/24",), gateways=(GATEWAY,))
+        self.obstacle = self.last_report = None
         self._voided = set()
 
     def set(self, answer):
@@ -35,10 +38,12 @@ class Provider(AddressHooks):
             self.roles_changed.set()
 
     async def assign(self, allocation, in_use=(), former=None, **more):
-        return former or AssignedAddresses(addresses=("192.0.2.50/24",), gateways=(GATEWAY,), role=self.answer)
+        self.obstacle = more.get("muting_obstacle")
+        return former or replace(self.assigned, role=self.answer)
 
     async def choose_role(self, record, pod_name, pod_uid, *, works):
         self.calls += 1
+        self.last_report = pod_name, pod_uid, works
         lease, role = AddressLease.of(record.allocation).id, record.addresses.role
         if self._reports.get(lease, (None,))[0] != role:
             self._log.append(f"shown {role}")
@@ -59,6 +64,7 @@ class Wire(MemoryLinks):
         self._clock, self._log = clock, log
         self.muted, self.failing = set(), set()
         self.is_answered = False
+        self.obstacle = ""
         self.probe_seconds, self.announce_seconds = PROBE_SECONDS, 0
         self.probed_at, self.urgencies = [], []
         self.announced = self.stands_by = None
@@ -75,7 +81,7 @@ class Wire(MemoryLinks):
         self._log.append(call)
 
     async def muting_obstacle(self):
-        return ""
+        return self.obstacle
 
     async def reset_connections(self, netns, interface, addresses):
         self._record("reset")
@@ -126,7 +132,8 @@ class World:
         inventory = Inventory(devices=devices(*(f"dummy{number}" for number in range(8))))
         self.log, self.pods, self._tasks = [], [], []
         self.on_store = lambda role: None
-        first = FakeNode(folder, FakeManager(inventory=inventory, applies=LINK_PARAMETERS))
+        self.manager = FakeManager(inventory=inventory, applies=LINK_PARAMETERS)
+        first = FakeNode(folder, self.manager)
         self.clock = first.clock
         self.wire = first.links = Wire(self.clock, self.log)
         self.provider = first.hooks.addresses = Provider(self.log)

@@ -6,7 +6,7 @@ import pytest
 
 from dragoman_hookspecs import AddressHolder, AddressLease, AddressRole
 from dragoman_kit.claims import HolderReport, StatusData
-from dragoman_kit.pod._neighbours import Answer
+from dragoman_kit.pod._asking import Announcement, Answer
 
 from .roleworld import GATEWAY, OTHER_MAC, World
 
@@ -101,3 +101,40 @@ async def test_only_an_unmuted_link_that_took_over_repeats_its_announcement(worl
     await set_holder(world, replace(HOLDER, node=world.node.engine.context.pool, took_over=took_over))
     await world.run(8)
     assert [each.addresses for each in world.wire.asker.announced] == [("192.0.2.50",)] * repeats
+
+
+async def start_standby(world, **assigned):
+    world.provider.assigned = replace(world.provider.assigned, **assigned)
+    await world.start_pod(AddressRole.STANDBY)
+    await set_holder(world, HOLDER)
+
+
+async def test_a_standby_of_both_families_asks_for_its_ipv4_address(world):
+    await start_standby(world, addresses=("2001:db8::50/64", "192.0.2.50/24"))
+    assert {address for address, _ in world.wire.asker.asked} == {FAR.address}
+
+
+async def test_a_router_pod_is_not_the_witness_of_its_own_address(world):
+    await start_standby(world, gateways=(FAR.address, GATEWAY))
+    world.wire.asker.machines.remove(FAR)
+    await world.run(4)
+    assert await report(world) == HolderReport(nonce="first", answers=False)
+    assert (FAR.address, None) not in world.wire.asker.asked[-10:]
+
+
+@pytest.mark.parametrize("has_own_mac", [False, True])
+async def test_only_a_link_without_an_assigned_mac_learns_that_of_the_holder(world, has_own_mac):
+    """The links of one address are alike, so the holder then does not have the reservation's MAC either."""
+    world.manager.own_mac = has_own_mac
+    world.wire.asker.machines = {FAR._replace(mac="02:00:00:00:00:02"), ROUTER}
+    await start_standby(world, mac="02:00:00:00:00:50" if has_own_mac else None)
+    assert await report(world) == (None if has_own_mac else HolderReport(nonce="first", answers=True))
+
+
+async def test_repeated_announcements_follow_the_parameters(world):
+    world.provider.assigned = replace(world.provider.assigned, addresses=("192.0.2.50/24", "2001:db8::50/64"))
+    sysctls = {"interfaceSysctlIPv4": {"arp_notify": "0"}, "interfaceSysctlIPv6": {"forwarding": "1"}}
+    await world.start_pod(AddressRole.ACTIVE, **sysctls)
+    await set_holder(world, replace(HOLDER, took_over=True))
+    await world.run(4)
+    assert set(world.wire.asker.announced) == {Announcement(("2001:db8::50",), is_router=True)}

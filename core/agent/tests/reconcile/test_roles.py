@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_hookspecs import AddressRole
+from dragoman_hookspecs import AddressRole, Attached
 
 from .roleworld import OTHER_MAC, World
 
@@ -357,3 +357,97 @@ async def test_only_a_takeovers_first_probe_and_its_announcement_skip_the_arp_bu
     standby.wire.set_carrier(False, True)
     await standby.run(5)
     assert standby.wire.urgencies == [("probe", False), ("announce", False)]
+
+
+def record_attaches(world):
+    """Return the growing list of the records with which the manager attaches."""
+    records = []
+
+    def attach(record, _netns):
+        records.append(record)
+        return Attached(interface=record.allocation.device.name, ips=record.allocation.parameters.addresses)
+
+    world.manager.answers["attach_device"] = attach
+    return records
+
+
+@pytest.mark.parametrize("role", [ACTIVE, STANDBY])
+async def test_a_standby_enters_its_pod_muted_and_does_not_probe_for_its_holder(world, role):
+    records = record_attaches(world)
+    await world.start_pod(role, detectConflicts=True)
+    (record,) = records
+    is_standby = role is STANDBY
+    assert (record.safeguards.muted, record.allocation.parameters.detect_conflicts) == (is_standby, not is_standby)
+    assert (world.wire.stands_by, "StandingBy" in world.reasons()) == (is_standby or None, is_standby)
+
+
+async def test_a_holder_enters_a_new_sandbox_muted_since_it_may_have_lost_its_address(holder):
+    ((claim, sandbox),) = holder.pods
+    records = record_attaches(holder)
+    holder.wire.is_answered = True
+    holder.provider.set(None)
+    await holder.node.sandboxes.stop_sandbox(sandbox, 1)
+    await holder.node.sandboxes.run_sandbox(new := holder.node.sandbox(claim, number=2), 1)
+    await holder.run(5)
+    assert [record.safeguards.muted for record in records] == [True]
+    assert (holder.row.role, holder.wire.muted, holder.wire.stands_by) == (UNCONFIRMED, {new.netns_path}, False)
+
+    holder.provider.set(ACTIVE)
+    assert await holder.run() == UNMUTING
+
+
+async def test_the_first_attach_ends_the_first_use_of_an_address(world):
+    world.provider.assigned = replace(world.provider.assigned, is_mac_unproven=True, drawn=("192.0.2.50/24",))
+    await world.start_pod(ACTIVE)
+    assert (world.row.addresses.is_mac_unproven, world.row.addresses.drawn) == (False, ())
+
+
+@pytest.mark.parametrize(
+    ("parameters", "source", "probes"),
+    [
+        ({}, {"skips_probe": True}, False),
+        ({"detectConflicts": True}, {"skips_probe": True}, True),
+        ({"detectConflicts": False}, {"detect_conflicts": True}, True),
+    ],
+)
+async def test_the_source_of_the_addresses_can_turn_the_probe_off_or_on(world, parameters, source, probes):
+    world.provider.assigned = replace(world.provider.assigned, **source)
+    await world.start_pod(STANDBY, **parameters)
+    world.provider.set(PERMANENT)
+    assert ("probe" in await world.run()) == probes
+
+
+async def test_the_provider_learns_that_the_node_cannot_mute(world):
+    world.wire.obstacle = "the kernel is too old"
+    await world.start_pod(None)
+    assert world.provider.obstacle == "the kernel is too old"
+
+
+async def test_the_provider_learns_the_pod_and_whether_its_link_works(standby):
+    ((_, sandbox),) = standby.pods
+    assert standby.provider.last_report == (sandbox.pod_name, sandbox.pod_uid, True)
+
+    standby.wire.set_carrier(False)
+    await standby.run()
+    assert standby.provider.last_report == (sandbox.pod_name, sandbox.pod_uid, False)
+    assert await standby.reported() == (STANDBY, True)
+
+
+async def test_a_link_whose_unmuting_has_failed_is_muted_again_before_the_next_attempt(standby):
+    """The failure may have come after a part of its rules was removed."""
+    standby.wire.failing.add("unmute")
+    standby.provider.set(ACTIVE)
+    assert "mute" in await standby.run()
+    assert await standby.reported() == (STANDBY, False)
+
+    standby.wire.failing.clear()
+    assert (await standby.run(2))[-3:] == UNMUTING[-3:]
+
+
+async def test_a_standby_stays_muted_while_it_cannot_probe(standby):
+    standby.wire.failing.add("probe")
+    standby.provider.set(ACTIVE)
+    assert await standby.run(5) == []
+
+    standby.wire.failing.clear()
+    assert await standby.run() == ["probe", *UNMUTING]

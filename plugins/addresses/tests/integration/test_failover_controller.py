@@ -174,22 +174,6 @@ def test_the_holder_of_a_node_that_is_deleted_is_removed(service):
 
 
 @pytest.mark.variation
-def test_a_successor_is_replaced_if_it_vanishes_and_withdrawn_if_the_holder_recovers(service):
-    service.add("b")
-    service.set_ready("a", ready=False)
-    service.start_controller()
-    service.until_successor("b")
-
-    service.add("c")
-    service.api.delete(f"{PODS}/b")
-    service.until_successor("c")
-
-    service.set_ready("a", ready=True)
-    service.until_successor("")
-    assert service.holder == "a"
-
-
-@pytest.mark.variation
 def test_a_reservation_whose_item_is_gone_lasts_as_long_as_its_standbys(service):
     service.add("b")
     service.start_controller()
@@ -272,3 +256,32 @@ def test_without_the_field_an_unready_holder_is_marked_for_one_move(service, mon
     service.start_controller()
 
     assert (service.holder, service.successor, _failover.fails_over(service.reservation)) == ("a", "b", False)
+
+
+def test_a_successor_is_replaced_if_it_vanishes_and_withdrawn_if_the_holder_recovers(service, monkeypatch):
+    monkeypatch.setattr(rules, "UNREADY_SECONDS", 0)
+    service.set_seconds(0)
+    service.add("b")
+    service.set_ready("a", ready=False)
+    service.start_controller()
+    service.until_successor("b")
+
+    service.add("c")
+    service.api.delete(f"{PODS}/b")
+    service.until_successor("c")
+
+    service.set_ready("a", ready=True)
+    service.until_successor("")
+    assert service.holder == "a"
+
+
+def test_a_controller_that_may_not_list_nodes_does_not_take_them_for_gone(service, monkeypatch):
+    monkeypatch.setattr(rules, "UNREADY_SECONDS", 0)
+    service.cluster.refuse(403, ["list", "watch", "get"], NODES)
+    service.set_seconds(0)
+    service.add("b")
+    service.set_ready("a", ready=False)
+
+    service.start_controller()
+
+    assert (service.holder, service.successor) == ("a", "b")

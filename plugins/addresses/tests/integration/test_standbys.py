@@ -8,10 +8,12 @@ import pytest
 from dragoman_addresses.model import _failover
 from dragoman_addresses.model._reservations import RESERVATIONS, Reservation
 from dragoman_addresses.model.spec import addresses_of
+from dragoman_addresses.pool.reservations._reservation_rules import NO_ROLE_KEY
 from dragoman_hookspecs import AddressHolder, AddressRole, ChooseRole, DeviceError
+from dragoman_kit.annotations import PoolRecord, with_record
 from dragoman_testkit.contract import AddressProviderContract, Competitors
 
-from .fixed import LAN, RANGE, create, end, host, item, schedule
+from .fixed import LAN, MAC, RANGE, create, end, host, item, schedule, start
 from .world import PODS, Filtered, until
 
 ACTIVE, STANDBY, UNCONFIRMED = AddressRole.ACTIVE, AddressRole.STANDBY, AddressRole.UNCONFIRMED
@@ -298,3 +300,82 @@ def test_a_standby_whose_address_is_neither_fixed_nor_reserved_stays_muted_and_i
 
     (event,) = until(told, "the pod is told")
     assert event["involvedObject"]["name"] == "new"
+
+
+def create_with_failover(world):
+    create(world, item(50))
+    world.api.update(LAN, with_record(world.api.get(LAN), PoolRecord(failover_seconds=3)))
+
+
+def test_with_failover_the_first_pod_is_active_and_any_other_stands_by(world):
+    create_with_failover(world)
+    first, second = (start(world, world.agent(node), f"pod-{node}", node).assigned for node in "ab")
+    assert (first.role, first.shared, second.role, second.shared) == (ACTIVE, False, STANDBY, True)
+    assert (second.addresses, second.gateways) == (first.addresses, first.gateways)
+
+
+def test_a_holder_that_cannot_be_muted_gets_no_role(world):
+    create_with_failover(world)
+    lease = world.agent("a").assign(replace(request_of(world, "old", "a", "aaa"), muting_obstacle="its link uses DHCP"))
+    assert lease.assigned.role is None
+    assert lease.assigned.state[NO_ROLE_KEY]
+
+
+@pytest.mark.parametrize(
+    ("parameters", "container", "obstacle"),
+    [
+        ({"mac": MAC}, {}, "its link has the parameter mac"),
+        ({"requested": ("203.0.113.50",)}, {}, "its link has the parameter requestedAddresses"),
+        ({}, {"securityContext": {"privileged": True}}, "its container app is privileged"),
+    ],
+)
+def test_a_pod_that_cannot_stand_by_waits_and_is_told_why(world, parameters, container, obstacle):
+    create_with_failover(world)
+    start(world, world.agent("a"), "old", "a")
+    (request,) = schedule(world, "new", "b", **parameters)
+
+    world.api.delete(f"{PODS}/new")
+    metadata, spec = {"name": "new", "labels": {"app": "hub"}}, {"containers": [{"name": "app"} | container]}
+    uid = world.api.create(PODS, {"metadata": metadata, "spec": spec})["metadata"]["uid"]
+    with pytest.raises(DeviceError, match=f"cannot stand by, because {obstacle}"):
+        world.agent("b").assign(replace(request, pod_uid=uid))
+
+
+def test_only_one_link_of_a_standby_gets_the_fixed_address(world):
+    create_with_failover(world)
+    start(world, world.agent("a"), "old", "a")
+    agent = world.agent("b")
+    first, second = (agent.assign(request) for request in schedule(world, "new", "b", count=2))
+    assert (host(first), first.assigned.role, second.assigned.role) == (50, STANDBY, None)
+    assert host(second) in range(200, 204)
+
+
+def test_a_standby_takes_over_after_a_restart_of_its_agent(world):
+    create_with_failover(world)
+    old = Pod(world, world.agent("a"), "old", "a", "aaa")
+    new = Pod(world, world.agent("b"), "new", "b", "aaa")
+    new.agent.call("stop")
+
+    woken = []
+    new.agent = world.agent("b", new.lease, role_changed=woken.append)
+    assert new.lease.id in woken
+    until(lambda: new.wanted() is STANDBY, "it stands by")
+    end(world, old.agent, old.lease)
+    until(lambda: new.wanted() is ACTIVE, "it takes over")
+
+
+def test_a_node_stops_watching_the_pool_when_its_last_standby_ends(world):
+    create_with_failover(world)
+    cluster, stops = Filtered(world.api), []
+
+    def watch(path, handle, stopped):
+        if "fieldSelector" in path and RESERVATIONS in path:
+            stops.append(stopped)
+        world.api.watch(path, handle, stopped)
+
+    cluster.watch = watch
+    Pod(world, world.agent("a"), "old", "a", "aaa")
+    new = Pod(world, world.agent("b", cluster=cluster), "new", "b", "aaa")
+    (stopped,) = until(lambda: stops, "the pool is watched")
+    new.agent.release(new.lease)
+    until(stopped.is_set, "the watch has ended")
