@@ -399,3 +399,14 @@ def test_an_address_whose_item_is_gone_fails_over_while_another_pod_has_it(links
     marked = _failover.recorded(reservation, _failover.Failover(seconds=3))
 
     assert rules.failover_seconds(marked, pool, links) == seconds
+
+
+def test_nothing_fails_over_without_a_pool_or_behind_a_virtual_machine():
+    pool = StoredPool.of(address_pool("lan", {"cidr": "192.0.2.0/24"})).pool
+    reservation = new_reservation("r", "lan", "shop", Owner(kind=FIXED, name="192.0.2.53"), device="")
+    marked = _failover.recorded(reservation, _failover.Failover(seconds=3))
+    of_guest = marked.with_holders([Holder(node="b", lease="l", pod="launcher", pod_uid="u", instance="vm-uid")])
+    links = (replace(MUTED, is_standby=True),)
+
+    assert (rules.failover_seconds(marked, None, links), rules.failover_seconds(of_guest, pool, links)) == (0, 0)
+    assert Observed(reservation=of_guest, seconds=0, links=links, nodes={}).waiting == []

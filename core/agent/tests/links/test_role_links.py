@@ -9,12 +9,25 @@ import pytest
 from dragoman.linux.links import HostLinks
 from dragoman_hookspecs import Attached, Device, Link, Parameters, Prepared, Record
 from dragoman_kit.pod import _arp_schedule
+from dragoman_testkit import netns as namespaces
 from dragoman_testkit.bench import allocate
 from dragoman_testkit.waiting import until
 from tests.support.iproute import ip
 from tests.support.standby_links import ADDRESSES, CLIENT, NO_NOTIFICATIONS, V4, V6, Lan, wait_for_announcements
 
 pytestmark = pytest.mark.kernel
+
+
+@pytest.fixture
+def host():
+    with namespaces.private_host():
+        yield
+
+
+@pytest.fixture
+def pod(host):
+    with namespaces.pod() as made:
+        yield made
 
 
 @pytest.fixture

@@ -166,7 +166,8 @@ class World:
         self.provider.set(role)
         config = (opaque({"addressFrom": {"steered": "any"}, **parameters}),)
         claim = self.node.claim(f"hub{len(self.pods)}", f"dummy{len(self.pods)}", config=config)
-        assert (await self.node.prepare(claim)).error == ""
+        error = (await self.node.prepare(claim)).error
+        assert not error, error
         sandbox = self.node.sandbox(claim)
         self.pods.append((claim, sandbox))
         await self.node.sandboxes.run_sandbox(sandbox, 1)

@@ -1,13 +1,16 @@
-"""When a pod starts whose static address another machine has had."""
+"""When a pod starts whose address another machine has had, and with which address."""
 
 import asyncio
 import itertools
+from dataclasses import replace
 
 import pytest
 
-from dragoman_hookspecs import LINK_PARAMETERS, AddressConflict, Attached, DeviceError, Inventory, ProbeUnfinished
+from dragoman_hookspecs import LINK_PARAMETERS, AddressConflict, AddressRole, Attached, DeviceError, EarlyProbe, Inventory, ProbeUnfinished
 from tests.fakes.hooks import FakeManager
 from tests.fakes.node import FakeNode, devices, opaque
+
+from .roleworld import OTHER_MAC, World
 
 ANSWERED = AddressConflict("address 192.0.2.7 is already used", {"192.0.2.7": "02:00:00:00:00:99"})
 FAILED = DeviceError("the link has no carrier")
@@ -55,3 +58,87 @@ async def test_after_an_answer_it_takes_three_silent_probes_in_a_row(tmp_path, p
 
     assert attached == [len(probes)]
     assert all(later - earlier >= 5 for earlier, later in itertools.pairwise(probed_at))
+
+
+class Pool:
+    """Draws 192.0.2.50, .51 and so on, unless it ``is_fixed``. Other machines have the ``taken`` host numbers."""
+
+    def __init__(self, world):
+        self.world, self.taken, self.is_fixed = world, set(), False
+        self.probed_early, self.attempts = [], []
+        self._hosts = itertools.count(50)
+        world.provider.assign = self._assign
+        world.wire.probe_early = self._probe_early
+        world.manager.answers["attach_device"] = self._attach
+
+    async def start_pod(self, role=None, **parameters):
+        await self.world.start_pod(role, addressFrom={"pool": "lan"}, detectConflicts=True, **parameters)
+
+    @property
+    def attached(self):
+        attachment = self.world.node.ledger.attached(self.world.row.key)
+        return attachment and attachment.attached.ips
+
+    async def _assign(self, _allocation, _in_use=(), former=None, *, taken=None, **_):
+        if former and (self.is_fixed or not taken):
+            return former
+        addresses, provider = (f"192.0.2.{next(self._hosts)}/24",), self.world.provider
+        return replace(provider.assigned, addresses=addresses, role=provider.answer)
+
+    def _probe(self, parameters):
+        address = parameters.addresses[0].partition("/")[0]
+        if int(address.rpartition(".")[2]) in self.taken:
+            raise AddressConflict(f"address {address} is already used", {address: OTHER_MAC})
+
+    async def _probe_early(self, _link, parameters, *_):
+        self.probed_early.append(parameters.addresses)
+        self._probe(parameters)
+        return EarlyProbe.SILENT
+
+    def _attach(self, record, _netns):
+        self.attempts.append(record.safeguards.attempt)
+        self._probe(record.allocation.parameters)
+        return Attached(interface="net1", ips=record.allocation.parameters.addresses)
+
+
+@pytest.fixture
+async def pool(tmp_path):
+    world = World(tmp_path)
+    await world.restart()
+    yield Pool(world)
+    await world.close()
+
+
+async def test_the_attach_gets_the_result_of_the_prepares_probe(pool):
+    await pool.start_pod()
+    assert [attempt.early for attempt in pool.attempts] == [EarlyProbe.SILENT]
+
+
+@pytest.mark.parametrize(
+    "fields", [{"role": AddressRole.STANDBY}, {"addresses": ["198.51.100.7/24"]}], ids=["standby", "static"]
+)
+async def test_a_prepare_does_not_probe_for_an_address_that_another_pod_may_have(pool, fields):
+    await pool.start_pod(**fields)
+    assert (bool(pool.attached), pool.probed_early) == (True, [])
+
+
+async def test_a_pod_gets_another_address_up_to_three_times_in_one_attach(pool):
+    pool.taken = {50, 51, 52}
+    await pool.start_pod()
+    assert (pool.attached, pool.world.row.conflicts) == (("192.0.2.53/24",), {})
+    assert pool.world.reasons().count("AddressReplaced") == 3
+    # The first was found by the prepare, and no result of that counts for another address.
+    assert [attempt.early for attempt in pool.attempts] == [None] * 3
+
+
+async def test_a_pod_does_not_run_through_a_pool_whose_addresses_are_all_taken(pool):
+    pool.taken = set(range(50, 70))
+    await pool.start_pod()
+    assert (pool.attached, pool.world.reasons().count("AddressReplaced")) == (None, 3)
+
+
+@pytest.mark.parametrize("kind", ["fixed", "requested"])
+async def test_a_pod_waits_for_a_fixed_or_requested_address_and_remembers_the_conflict(pool, kind):
+    pool.taken, pool.is_fixed = {50}, kind == "fixed"
+    await pool.start_pod(**{} if pool.is_fixed else {"requestedAddresses": ["192.0.2.50"]})
+    assert (pool.attached, pool.attempts, pool.world.row.conflicts) == (None, [], {"192.0.2.50": OTHER_MAC})

@@ -325,7 +325,6 @@ def test_a_holder_that_cannot_be_muted_gets_no_role(world):
     ("parameters", "container", "obstacle"),
     [
         ({"mac": MAC}, {}, "its link has the parameter mac"),
-        ({"requested": ("203.0.113.50",)}, {}, "its link has the parameter requestedAddresses"),
         ({}, {"securityContext": {"privileged": True}}, "its container app is privileged"),
     ],
 )

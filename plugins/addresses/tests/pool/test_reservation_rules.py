@@ -250,3 +250,8 @@ def test_a_release_keeps_the_successor_and_leaves_no_pod_the_links_mac():
     released = changed(TO_HAND_OVER.with_mac(MAC), link(STANDBY), Write.RELEASE, Facts())
     assert (released.holders, _failover.successor(released)) == ((), "other-uid")
     assert released.mac != MAC
+
+
+def test_a_holder_that_holds_again_is_not_marked_as_having_taken_over():
+    held = changed(FREE, link(ACTIVE), Write.HOLD_AGAIN, Facts())
+    assert (held.holders, annotation(held.body, TAKEN_OVER_BY)) == ((OWN,), "")
