@@ -75,9 +75,12 @@ class Wire(MemoryLinks):
         self._changes += states
         self._event.set()
 
-    def _record(self, call):
+    def _check(self, call):
         if call in self.failing:
             raise DeviceError(f"cannot {call}")
+
+    def _record(self, call):
+        self._check(call)
         self._log.append(call)
 
     async def muting_obstacle(self):
@@ -99,6 +102,7 @@ class Wire(MemoryLinks):
         return netns.path in self.muted
 
     async def find_unmuted(self, links):
+        self._check("read")
         return [(netns, interface) for netns, interface in links if netns.path not in self.muted]
 
     async def probe_muted(self, netns, interface, addresses, identity, *, urgent):
@@ -116,6 +120,7 @@ class Wire(MemoryLinks):
         self.announced = parameters
 
     async def carriers(self, records, reread):
+        self._check("read")
         changes, self._changes = self._changes, []
         self._event.clear()
         histories = {key: [self.has_carrier] if key in reread else changes for key in records}
@@ -164,7 +169,7 @@ class World:
     async def start_pod(self, role, **parameters):
         """Start a pod whose link gets this role, and clear the log."""
         self.provider.set(role)
-        config = (opaque({"addressFrom": {"steered": "any"}, **parameters}),)
+        config = (opaque({"addressFrom": {"steered": "any"}, **parameters}, source="FromClass"),)
         claim = self.node.claim(f"hub{len(self.pods)}", f"dummy{len(self.pods)}", config=config)
         error = (await self.node.prepare(claim)).error
         assert not error, error

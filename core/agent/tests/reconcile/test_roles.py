@@ -451,3 +451,21 @@ async def test_a_standby_stays_muted_while_it_cannot_probe(standby):
 
     standby.wire.failing.clear()
     assert await standby.run() == ["probe", *UNMUTING]
+
+
+async def test_roles_go_on_after_the_links_could_not_be_read(standby):
+    standby.wire.failing.add("read")
+    await standby.run(4)
+    standby.wire.failing.clear()
+    standby.provider.set(ACTIVE)
+    assert await standby.run() == ["probe", *UNMUTING]
+
+
+async def test_a_standby_that_has_ended_is_no_longer_asked_for_and_leaves_no_timer(standby):
+    ((claim, sandbox),) = standby.pods
+    await standby.node.sandboxes.stop_sandbox(sandbox, 1)
+    await standby.node.unprepare(claim)
+    await standby.run(4)
+    calls = standby.provider.calls
+    await standby.run(60)
+    assert (standby.provider.calls, standby.clock.pending()) == (calls, 0)

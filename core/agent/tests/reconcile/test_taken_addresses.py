@@ -6,7 +6,16 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_hookspecs import LINK_PARAMETERS, AddressConflict, AddressRole, Attached, DeviceError, EarlyProbe, Inventory, ProbeUnfinished
+from dragoman_hookspecs import (
+    LINK_PARAMETERS,
+    AddressConflict,
+    AddressRole,
+    Attached,
+    DeviceError,
+    EarlyProbe,
+    Inventory,
+    ProbeUnfinished,
+)
 from tests.fakes.hooks import FakeManager
 from tests.fakes.node import FakeNode, devices, opaque
 

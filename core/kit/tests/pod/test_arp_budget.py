@@ -88,3 +88,16 @@ def test_a_takeover_sends_its_broadcasts_and_its_announcement_without_any_room(p
         kit.unmute_link(pod.netns, link.name)
         kit.announce_link(pod.netns, link.name, addresses, identity=link.identity, router=False, urgent=True)
     assert [request.is_probe for request in requests if request.address == "192.0.2.10"][:4] == [True] * 3 + [False]
+
+
+@pytest.mark.usefixtures("spent")
+def test_a_follow_up_waits_also_in_a_takeover_until_its_sender_gives_up(parent):
+    account = _arp_budget.Account(
+        target=netns.own(),
+        link=parent,
+        identity="follow-up",
+        priority=_arp_schedule.Priority.TAKEOVER,
+        gives_up=_arp_budget.after(0.05),
+    )
+    with pytest.raises(_arp_budget.BudgetExhausted), account.packet(is_follow_up=True):
+        pass

@@ -16,7 +16,18 @@ from dragoman_kit.pod._own_macs import on_this_node
 from dragoman_testkit import netns as namespaces
 from dragoman_testkit.waiting import until
 from tests.support.iproute import ip
-from tests.support.standby_links import ADDRESSES, CLIENT, V4, V6, NO_NOTIFICATIONS, Lan, check_questions, is_icmpv6, is_probe, wait_for_announcements
+from tests.support.standby_links import (
+    ADDRESSES,
+    CLIENT,
+    NO_NOTIFICATIONS,
+    V4,
+    V6,
+    Lan,
+    check_questions,
+    is_icmpv6,
+    is_probe,
+    wait_for_announcements,
+)
 
 pytestmark = pytest.mark.kernel
 

@@ -1,4 +1,7 @@
-"""Whom a probe believes if answers are slow, lost or from a proxy. Time is counted in rounds; ``test_probe`` uses real packets."""
+"""Whom a probe believes if answers are slow, lost or from a proxy.
+
+Time is counted in rounds; ``test_probe`` uses real packets.
+"""
 
 from collections import defaultdict
 from ipaddress import ip_address, ip_interface
@@ -33,9 +36,11 @@ class FakeResolver:
         self._neighbours = neighbours
         self._round = 0
         self._answers_by_round = defaultdict(set)
-        self.unicasts, self.sampled = [], []
+        self.unicasts, self.sampled, self.first_packets = [], [], []
 
-    def request(self, ip, *, to=None, **_):
+    def request(self, ip, *, to=None, is_follow_up=False):
+        if not is_follow_up:
+            self.first_packets.append((str(ip), to))
         if to:
             self.unicasts.append(to)
         if str(ip) != ADDRESS:
@@ -120,3 +125,10 @@ def test_a_links_next_probe_reuses_its_sample_for_a_short_time(monkeypatch):
 
     monkeypatch.setattr(_holders, "_SAMPLE_SECONDS", -1)
     assert is_sampled("one")
+
+
+@pytest.mark.parametrize(("neighbours", "broadcasts"), [([], 3), ([Neighbour(MACHINE, 0)], 1)])
+def test_only_the_broadcasts_until_an_answer_may_skip_the_arp_budget(neighbours, broadcasts):
+    resolver = FakeResolver(neighbours)
+    search(resolver=resolver)
+    assert resolver.first_packets == [(ADDRESS, None)] * broadcasts

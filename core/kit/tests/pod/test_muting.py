@@ -264,3 +264,13 @@ def test_the_program_nft_can_list_the_rules(lan):
         for options in ([], ["--json"]):
             assert subprocess.check_output(["nft", *options, "list", "tables"], text=True).count("dragoman-mute") == 3
             assert "drop" in subprocess.check_output(["nft", *options, "list", "ruleset"], text=True)
+
+
+def test_a_link_with_only_some_of_the_tables_counts_as_muted_and_can_be_unmuted(lan):
+    lan.attach(muted=False)
+    kit.set_muted(lan.pod.netns, "net1", muted=True)
+    assert kit.is_muted(lan.pod.netns, "net1")
+    assert not lan.reaches(V4, seconds=0.1)
+
+    kit.unmute_link(lan.pod.netns, "net1")
+    assert not kit.is_muted(lan.pod.netns, "net1")

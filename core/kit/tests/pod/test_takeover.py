@@ -105,6 +105,7 @@ def test_a_link_that_accepts_no_router_advertisements_solicits_none(settled):
         assert not any(is_icmpv6(frame, ROUTER_SOLICITATION) for frame in settled.sent(capture))
 
 
+@pytest.mark.parametrize("kind", ["whole link"])
 def test_a_switch_that_remembers_the_standbys_own_mac_does_not_hold_up_its_takeover(lan):
     lan.attach()
     own = Reply(lan.mac.hex(":"))

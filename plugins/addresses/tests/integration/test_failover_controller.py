@@ -189,7 +189,7 @@ def test_a_reservation_whose_item_is_gone_lasts_as_long_as_its_standbys(service)
     until(lambda: service.reservation is None, "it is deleted")
 
 
-@pytest.mark.parametrize("stale", ["pods/a", "pods/b", "resourceclaims/b", "nodes/b"])
+@pytest.mark.parametrize("stale", ["pods/a", "pods/b", "resourceclaims/a", "resourceclaims/b", "nodes/a", "nodes/b"])
 def test_nothing_moves_on_what_only_a_stale_cache_shows(service, stale):
     collection, name = stale.split("/")
 
@@ -203,9 +203,16 @@ def test_nothing_moves_on_what_only_a_stale_cache_shows(service, stale):
     service.cluster.watch = watch
     service.set_seconds(3600)
     service.add("b")
-    service.set_ready("a", ready=False)
+    if stale == "resourceclaims/a":
+        service.report("a", "unconfirmed", carrier=False)
+    elif stale == "nodes/a":
+        service.set_node("a", "False")
+    else:
+        service.set_ready("a", ready=False)
     service.start_controller()
     {
+        "resourceclaims/a": lambda: service.report("a", "active"),
+        "nodes/a": lambda: service.set_node("a", "True"),
         "pods/a": lambda: service.set_ready("a", ready=True),
         "pods/b": lambda: service.set_ready("b", ready=False),
         "resourceclaims/b": lambda: service.report("b", "standby", carrier=False),
