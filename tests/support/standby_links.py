@@ -13,6 +13,7 @@ from dragoman_kit import pod as kit
 from dragoman_kit.host import created_links, identity
 from dragoman_kit.pod._asking import Announcement, Asker, AttachedLink, repeat_announcements
 from dragoman_testkit import netns as namespaces
+from dragoman_testkit.waiting import until
 from tests.policy import frames
 from tests.support.iproute import ip, wait_until_local
 
@@ -84,6 +85,11 @@ class Lan:
         with self.client.entered():
             ip(*(f"address add {address} dev switch" + " nodad" * (":" in address) for address in addresses))
             wait_until_local(*(address.partition("/")[0] for address in addresses if ":" in address))
+
+    def block_port(self):
+        """Have spanning tree block the pod's port of the bridge, as it does with a new one, but not the uplink."""
+        until(lambda: "state forwarding" in ip("link show parent", options=["-details"]), "the uplink forwards")
+        ip("link set br0 type bridge stp_state 1", "link set port nomaster", "link set port master br0")
 
     def probe(self):
         return kit.probe_muted(self.pod.netns, "net1", ADDRESSES, identity=self.identity)

@@ -191,6 +191,6 @@ def test_a_router_repeats_its_announcements_as_a_router_although_another_link_is
 @pytest.mark.parametrize("kind", ["bridge port"])
 def test_the_bridge_asks_for_a_port_that_spanning_tree_blocks(lan, asker):
     lan.attach()
-    ip("link set br0 type bridge stp_state 1", "link set port nomaster", "link set port master br0")
+    lan.block_port()
     link = link_of(lan)
     until(lambda: asker.ask({link: (CLIENT[V4], None)}, 0.2).answers.get(link), "the gateway answers")

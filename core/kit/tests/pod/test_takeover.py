@@ -137,7 +137,7 @@ def test_a_repeated_probe_waits_for_room_in_the_arp_budget(lan, monkeypatch):
 def test_the_bridge_probes_for_a_port_that_spanning_tree_blocks(lan, host):
     lan.give_client(ADDRESSES[0])
     lan.attach()
-    ip("link set br0 type bridge stp_state 1", "link set port nomaster", "link set port master br0")
+    lan.block_port()
     assert set(lan.probe()) == {V4}
 
     ip(f"address add {ADDRESSES[0]} dev br0")
