@@ -135,8 +135,11 @@ def test_two_standbys_do_not_answer_each_other(lan):
         assert lan.probe() == {V4: second.mac, V6: second.mac}
 
 
-def test_another_link_of_the_pod_does_not_answer_for_a_standby(lan):
-    lan.attach()
+@pytest.mark.parametrize("was_holder", [False, True])
+def test_another_link_of_the_pod_does_not_answer_for_a_standby(lan, was_holder):
+    lan.attach(muted=not was_holder)
+    if was_holder:
+        kit.mute_link(lan.pod.netns, "net1", stands_by=True)
     ip(f"link add net2 link parent netns {lan.pod.netns.path} type macvlan mode bridge")
     with lan.pod.entered():
         ip("link set net2 up", "address add 198.51.100.2/24 dev net2")

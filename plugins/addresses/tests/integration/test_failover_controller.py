@@ -50,6 +50,19 @@ class Service:
     def _set_metrics(self, metrics):
         self.metrics = metrics
 
+    def freeze_cache(self, collection, name):
+        """Keep the changes and the deletion of one object from the controller's watches."""
+
+        def watch(path, handle, stopped):
+            def without_changes(type_, body):
+                is_change = type_ in ("MODIFIED", "DELETED")
+                if not (is_change and collection in path and body["metadata"]["name"] == name):
+                    handle(type_, body)
+
+            self.api.watch(path, without_changes, stopped)
+
+        self.cluster.watch = watch
+
     def set_seconds(self, seconds):
         self._edit(f"{POOLS}/lan", lambda pool: with_record(pool, PoolRecord(failover_seconds=seconds)))
 
@@ -191,16 +204,7 @@ def test_a_reservation_whose_item_is_gone_lasts_as_long_as_its_standbys(service)
 
 @pytest.mark.parametrize("stale", ["pods/a", "pods/b", "resourceclaims/a", "resourceclaims/b", "nodes/a", "nodes/b"])
 def test_nothing_moves_on_what_only_a_stale_cache_shows(service, stale):
-    collection, name = stale.split("/")
-
-    def watch(path, handle, stopped):
-        def without_updates(type_, body):
-            if not (type_ == "MODIFIED" and collection in path and body["metadata"]["name"] == name):
-                handle(type_, body)
-
-        service.api.watch(path, without_updates, stopped)
-
-    service.cluster.watch = watch
+    service.freeze_cache(*stale.split("/"))
     service.set_seconds(3600)
     service.add("b")
     if stale == "resourceclaims/a":
@@ -218,6 +222,21 @@ def test_nothing_moves_on_what_only_a_stale_cache_shows(service, stale):
         "resourceclaims/b": lambda: service.report("b", "standby", carrier=False),
         "nodes/b": lambda: service.set_node("b", "False"),
     }[stale]()
+
+    service.set_seconds(1)
+
+    until(lambda: service.successor or service.cluster.count("get", f"{PODS}/b") >= 2, "it has decided")
+    assert (service.successor, service.events("AddressFailover")) == ("", [])
+
+
+@pytest.mark.parametrize("collection", [PODS, NODES], ids=["pod", "node"])
+def test_a_standby_that_only_a_stale_cache_still_has_is_not_named(service, collection):
+    service.freeze_cache(collection, "b")
+    service.set_seconds(3600)
+    service.add("b")
+    service.set_ready("a", ready=False)
+    service.start_controller()
+    service.api.delete(f"{collection}/b")
 
     service.set_seconds(1)
 
