@@ -77,7 +77,7 @@ class ServiceProvider:
                 return json.loads(response.read() or "null")
         except HTTPError as error:
             with error:
-                detail = error.read(200).decode(errors="replace")
+                detail = error.read().decode(errors="replace")  # whole, since Dragoman cannot hide half a token
             raise DeviceError(f"cannot {purpose}: {url} answered {error.code}: {detail}") from error
         except (OSError, HTTPException, ValueError) as error:
             raise DeviceError(f"cannot {purpose} at {url}: {error}") from error
