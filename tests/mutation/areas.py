@@ -92,6 +92,7 @@ AREAS = {
             *(f"dragoman/reconcile/addresses/roles/{name}.py" for name in ("state", "rules", "executor", "service")),
             "dragoman/reconcile/addresses/taken_addresses.py",
             "dragoman/reconcile/addresses/early_probes.py",
+            *(f"dragoman/reconcile/addresses/holder_{name}.py" for name in ("watch", "rounds")),
             "dragoman_addresses/pool/reservations/_reservation_rules.py",
             *(f"dragoman_addresses/controller/_failover/{name}.py" for name in ("rules", "facts")),
             *(f"dragoman_kit/pod/{name}.py" for name in ("_holders", "_arp_schedule")),
@@ -99,8 +100,9 @@ AREAS = {
         tests=(
             *(
                 f"core/agent/tests/reconcile/test_{name}.py"
-                for name in ("role_rules", "roles", "taken_addresses", "early_probes")
+                for name in ("role_rules", "roles", "role_upkeep", "taken_addresses", "early_probes")
             ),
+            *(f"core/agent/tests/reconcile/test_holder_{name}.py" for name in ("rounds", "watcher")),
             "plugins/addresses/tests/pool/test_reservation_rules.py",
             "plugins/addresses/tests/test_failover_rules.py",
             *(f"core/kit/tests/pod/test_{name}.py" for name in ("arp_schedule", "holder_search", "probe")),

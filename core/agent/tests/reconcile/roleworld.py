@@ -68,6 +68,8 @@ class Wire(MemoryLinks):
         self.probe_seconds, self.announce_seconds = PROBE_SECONDS, 0
         self.probed_at, self.urgencies = [], []
         self.announced = self.stands_by = None
+        self.addresses, self.followed = {}, 0
+        """The addresses that each call has last got, and the number of links whose carrier is followed."""
         self.has_carrier, self._changes, self._event = True, [], asyncio.Event()
 
     def set_carrier(self, *states):
@@ -88,6 +90,7 @@ class Wire(MemoryLinks):
 
     async def reset_connections(self, netns, interface, addresses):
         self._record("reset")
+        self.addresses["reset"] = tuple(addresses)
 
     async def mute(self, netns, interface, *, stands_by):
         self._record("mute")
@@ -99,6 +102,7 @@ class Wire(MemoryLinks):
         self.muted.discard(netns.path)
 
     async def is_muted(self, netns, interface):
+        self._check("inspect")
         return netns.path in self.muted
 
     async def find_unmuted(self, links):
@@ -107,6 +111,7 @@ class Wire(MemoryLinks):
 
     async def probe_muted(self, netns, interface, addresses, identity, *, urgent):
         self._record("probe")
+        self.addresses["probe"] = tuple(addresses)
         self.urgencies.append(("probe", urgent))
         self.probed_at.append(self._clock.monotonic())
         is_answered = self.is_answered
@@ -117,10 +122,12 @@ class Wire(MemoryLinks):
         self.urgencies.append(("announce", urgent))
         await self._clock.sleep(self.announce_seconds)
         self._record("announce")
+        self.addresses["announce"] = tuple(addresses)
         self.announced = parameters
 
     async def carriers(self, records, reread):
         self._check("read")
+        self.followed = len(records)
         changes, self._changes = self._changes, []
         self._event.clear()
         histories = {key: [self.has_carrier] if key in reread else changes for key in records}

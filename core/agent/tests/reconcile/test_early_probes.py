@@ -5,6 +5,7 @@ from dataclasses import replace
 
 import pytest
 
+from dragoman.aio.tasks import cancel_and_wait
 from dragoman.model.allocations.records import AllocationKey, AllocationRow, ClaimRef
 from dragoman.model.allocations.states import AllocationState
 from dragoman.reconcile.addresses.early_probes import MAX_AGE, PROBES_PER_PARENT, EarlyProbes
@@ -26,6 +27,10 @@ def row(number, parent="eth1", host=None, **parameters):
         addresses=AssignedAddresses(addresses=(f"192.0.2.{host or number}/24",)),
         safeguards=Safeguards(probe=True),
     )
+
+
+def with_attributes(row, **attributes):
+    return replace(row, device=replace(row.device, attributes=attributes))
 
 
 class Node:
@@ -109,6 +114,10 @@ async def test_a_result_counts_for_a_few_seconds_and_only_for_its_addresses():
         (row(2, host=1), None),
         (replace(row(2, parent="eth2", addresses=["192.0.2.1/24"]), addresses=None), None),
         (row(2, host=1, vlan=7), EarlyProbe.SILENT),
+        (row(2, host=1, parent="eth2"), EarlyProbe.SILENT),
+        (row(2), EarlyProbe.SILENT),
+        (with_attributes(row(2, host=1), parentIfName="eth1", vlan=7), EarlyProbe.SILENT),
+        (with_attributes(row(2, host=1), pfName="eth1"), None),
     ],
 )
 async def test_a_result_ends_when_another_pod_of_the_wire_gets_the_address(attached, expected):
@@ -116,3 +125,17 @@ async def test_a_result_ends_when_another_pod_of_the_wire_gets_the_address(attac
     await node.run(0.1, node.prepare(row(1)))
     node.probes.attached(attached)
     assert node.probes.result(row(1)) is expected
+
+
+async def test_the_thread_of_a_cancelled_prepare_is_told_to_give_up():
+    node, checks = Node(), []
+
+    async def probe(has_given_up):
+        checks.append(has_given_up)
+        await node.clock.sleep(60)
+
+    prepare = asyncio.create_task(node.probes.run(row(1), probe, lambda: False))
+    await node.clock.advance(1)
+    assert not checks[0]()
+    await cancel_and_wait(prepare)
+    assert checks[0]()

@@ -4,7 +4,9 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_hookspecs import AddressHolder, AddressLease, AddressRole
+from dragoman.reconcile.addresses.holder_rounds import ROUND_SECONDS
+from dragoman.reconcile.addresses.holder_watch import HOLDER_SECONDS
+from dragoman_hookspecs import AddressHolder, AddressLease, AddressRole, DeviceError
 from dragoman_kit.claims import HolderReport, StatusData
 from dragoman_kit.pod._asking import Announcement, Answer
 
@@ -135,3 +137,85 @@ async def test_repeated_announcements_follow_the_parameters(world):
     await set_holder(world, replace(HOLDER, took_over=True))
     await world.run(4)
     assert set(world.wire.asker.announced) == {Announcement(("2001:db8::50",), is_router=True)}
+
+
+async def fail(_subject):
+    raise DeviceError("the link is gone")
+
+
+async def test_a_gateway_that_may_be_on_the_standbys_node_is_no_witness_until_that_is_known(standby):
+    asker = standby.wire.asker
+    asker.on_this_node = fail
+    asker.machines.remove(FAR)
+    await standby.run(10)
+    assert await report(standby) is None
+
+    del asker.on_this_node
+    await standby.run(10)
+    assert await report(standby) == HolderReport(nonce="first", answers=False)
+
+
+async def test_a_standby_whose_parent_could_not_be_read_asks_once_it_can(world):
+    world.wire.asker.parent_of = fail
+    await start_standby(world)
+    assert world.wire.asker.asked == []
+
+    del world.wire.asker.parent_of
+    await world.run(2)
+    assert await report(world) == HolderReport(nonce="first", answers=True)
+
+
+@pytest.mark.parametrize("took_over", [False, True])
+async def test_a_holder_without_carrier_neither_asks_nor_announces(world, took_over):
+    await world.start_pod(AddressRole.ACTIVE)
+    world.wire.set_carrier(False)
+    await world.run()
+    await set_holder(world, replace(HOLDER, took_over=took_over))
+    await world.run(4)
+    assert (world.wire.asker.asked, world.wire.asker.announced) == ([], [])
+
+
+async def test_a_successor_that_has_not_finished_its_takeover_repeats_no_announcement(world):
+    await world.start_pod(AddressRole.STANDBY)
+    world.wire.announce_seconds = 60
+    world.provider.set(AddressRole.ACTIVE)
+    await set_holder(world, replace(HOLDER, took_over=True))
+    await world.run(4)
+    assert (world.row.role, world.wire.asker.announced) == (AddressRole.ACTIVE, [])
+
+
+async def test_an_agent_that_stops_closes_its_sockets(standby):
+    standby.provider.holders = {}
+    await standby.restart()
+    assert not standby.wire.asker.has_sockets
+
+
+async def test_a_standby_stops_asking_when_it_leaves_its_pod(standby):
+    await standby.node.sandboxes.stop_sandbox(standby.pods[0][1], 1)
+    await standby.run(2)
+    assert (standby.node.context.holder_reports, standby.wire.asker.has_sockets) == ({}, False)
+
+
+async def test_a_standby_that_starts_after_its_holder_is_known_asks_without_another_event(world):
+    await world.start_pod(AddressRole.STANDBY)
+    ((claim, sandbox),) = world.pods
+    await world.node.sandboxes.stop_sandbox(sandbox, 1)
+    await set_holder(world, HOLDER)
+    await world.node.sandboxes.run_sandbox(world.node.sandbox(claim, number=2), 1)
+    await world.run(3)
+    assert await report(world) == HolderReport(nonce="first", answers=True)
+
+
+async def test_slow_answers_do_not_stretch_the_rounds(standby):
+    asker, started_at = standby.wire.asker, []
+    ask = asker.ask
+
+    async def ask_slowly(questions, seconds):
+        if seconds == HOLDER_SECONDS:
+            started_at.append(standby.clock.monotonic())
+        await standby.clock.sleep(0.05)
+        return await ask(questions, seconds)
+
+    asker.ask = ask_slowly
+    await standby.run(5)
+    assert started_at[-1] - started_at[-2] == pytest.approx(ROUND_SECONDS)

@@ -151,3 +151,108 @@ async def test_a_pod_waits_for_a_fixed_or_requested_address_and_remembers_the_co
     pool.taken, pool.is_fixed = {50}, kind == "fixed"
     await pool.start_pod(**{} if pool.is_fixed else {"requestedAddresses": ["192.0.2.50"]})
     assert (pool.attached, pool.attempts, pool.world.row.conflicts) == (None, [], {"192.0.2.50": OTHER_MAC})
+
+
+async def prepare(pool, name="first", device="dummy0", **parameters):
+    """Prepare a claim, and return its sandbox, which does not run yet."""
+    node = pool.world.node
+    pool.world.provider.set(None)
+    parameters = {"detectConflicts": True} | (parameters or {"addressFrom": {"pool": "lan"}})
+    claim = node.claim(name, device, config=(opaque(parameters, source="FromClass"),))
+    assert not (await node.prepare(claim)).error
+    return node.sandbox(claim)
+
+
+async def test_a_probe_that_fails_during_the_prepare_is_left_to_the_attach(pool):
+    async def fail(*_):
+        raise FAILED
+
+    pool.world.wire.probe_early = fail
+    await pool.start_pod()
+    assert (bool(pool.attached), [attempt.early for attempt in pool.attempts]) == (True, [None])
+
+
+async def test_a_conflict_that_the_prepare_has_found_outlasts_a_restart(pool):
+    pool.taken = {50}
+    await prepare(pool)
+    await pool.world.restart()
+    assert pool.world.row.conflicts == {"192.0.2.50": OTHER_MAC}
+
+
+async def test_the_prepares_probe_does_not_count_after_another_pod_has_attached_that_address(pool):
+    first = await prepare(pool)
+    static = await prepare(pool, "static", "dummy1", addresses=["192.0.2.50/24"])
+    for sandbox in (static, first):
+        await pool.world.node.sandboxes.run_sandbox(sandbox, 1)
+    assert [attempt.early for attempt in pool.attempts] == [None, None]
+
+
+async def test_a_freed_address_gets_long_probes_and_its_conflict_is_forgotten(pool):
+    pool.taken, pool.is_fixed = {50}, True
+    await pool.start_pod()
+    pool.taken.clear()
+    await pool.world.run(30)
+    assert (pool.attached, pool.world.row.conflicts) == (("192.0.2.50/24",), {})
+    assert [attempt.is_long for attempt in pool.attempts] == [True]
+
+
+async def test_a_waiting_pod_starts_with_its_corrected_address(pool):
+    async def assign_corrected(*_, **__):
+        return replace(pool.world.provider.assigned, addresses=("192.0.2.60/24",))
+
+    pool.taken, pool.is_fixed = {50}, True
+    await pool.start_pod()
+    pool.world.provider.assign = assign_corrected
+    await pool.world.run(30)
+    assert (pool.attached, pool.world.row.conflicts) == (("192.0.2.60/24",), {})
+    assert "AddressReplaced" not in pool.world.reasons()
+
+
+async def test_a_waiting_pod_gets_its_freed_address_while_the_provider_fails(pool):
+    async def fail(*_, **__):
+        raise DeviceError("the API server is away")
+
+    pool.taken, pool.is_fixed = {50}, True
+    await pool.start_pod()
+    pool.world.provider.assign = fail
+    pool.taken.clear()
+    await pool.world.run(30)
+    assert pool.attached == ("192.0.2.50/24",)
+
+
+async def test_a_link_is_detached_before_it_gets_another_address(pool):
+    sandbox = await prepare(pool)
+    pool.taken = {50}
+    await pool.world.node.sandboxes.run_sandbox(sandbox, 1)
+    calls = [call.hook for call in pool.world.node.hooks.calls if call.hook.endswith("tach_device")]
+    assert calls == ["attach_device", "detach_device", "attach_device"]
+
+
+@pytest.mark.parametrize(
+    "parameters",
+    [{"addressFrom": {"steered": "any"}}, {"addressFrom": {"pool": "lan"}, "detectConflicts": False}],
+    ids=["another provider", "probe off"],
+)
+async def test_a_prepare_probes_only_for_a_pool_whose_probe_is_on(pool, parameters):
+    await prepare(pool, **parameters)
+    assert pool.probed_early == []
+
+
+async def test_a_pod_is_told_why_it_gets_no_other_address(pool):
+    async def fail(*_, **__):
+        raise DeviceError("the pool is full")
+
+    pool.taken = {50}
+    sandbox = await prepare(pool)
+    pool.world.provider.assign = fail
+    await pool.world.node.sandboxes.run_sandbox(sandbox, 1)
+    await pool.world.run()
+    assert any("gets no other: the pool is full" in event.message for event in pool.world.node.events.events)
+
+
+async def test_no_long_probe_runs_while_the_runtime_waits(pool):
+    pool.taken, pool.is_fixed = {50}, True
+    sandbox = await prepare(pool)
+    await pool.world.restart()
+    await pool.world.node.sandboxes.run_sandbox(sandbox, 1)
+    assert pool.attempts == []

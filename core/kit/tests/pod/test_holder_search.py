@@ -4,13 +4,15 @@ Time is counted in rounds; ``test_probe`` uses real packets.
 """
 
 from collections import defaultdict
-from ipaddress import ip_address, ip_interface
+from ipaddress import ip_address, ip_interface, ip_network
 from typing import NamedTuple
 
 import pytest
 
+from dragoman_hookspecs import DeviceError
 from dragoman_kit.pod import _holders
-from dragoman_kit.pod._holders import Holder, HolderSearch, recent_samples
+from dragoman_kit.pod._arp_schedule import LINK_LIMIT
+from dragoman_kit.pod._holders import Holder, HolderSearch, Sample, recent_samples
 from dragoman_kit.pod._neighbours import ROUNDS, Answer
 
 ADDRESS = "192.0.2.10"
@@ -132,3 +134,46 @@ def test_only_the_broadcasts_until_an_answer_may_skip_the_arp_budget(neighbours,
     resolver = FakeResolver(neighbours)
     search(resolver=resolver)
     assert resolver.first_packets == [(ADDRESS, None)] * broadcasts
+
+
+def test_only_a_few_of_the_macs_that_answer_are_asked_again():
+    resolver = FakeResolver([Neighbour(f"02:00:00:00:01:{number:02}", 0, is_cache=True) for number in range(20)])
+    search(resolver=resolver)
+    assert len(set(resolver.unicasts)) == 4
+
+
+@pytest.mark.parametrize(
+    ("subnet", "count", "rounds"), [("192.0.2.{}/24", LINK_LIMIT, 1), ("2001:db8::{}/64", LINK_LIMIT, ROUNDS)]
+)
+def test_a_link_with_many_ipv4_addresses_probes_once_for_each(subnet, count, rounds):
+    resolver = FakeResolver([])
+    search(resolver=resolver, addresses=[ip_interface(subnet.format(100 + host)) for host in range(count)])
+    assert len(resolver.first_packets) == count * rounds
+
+
+@pytest.mark.parametrize(("subnet", "is_proxy"), [("198.51.100.0/24", True), ("2001:db8::/64", False)])
+def test_a_known_proxy_needs_no_sample_of_another_subnet_of_its_family(subnet, is_proxy):
+    network, resolver = ip_network(subnet), FakeResolver([Neighbour(PROXY, 0)])
+    others = [str(network[host]) for host in range(1, 7)]
+    samples = {network: Sample(others, {Answer(other, PROXY) for other in others})}
+    holders = search(resolver=resolver, samples=samples)
+    assert (holders, bool(resolver.sampled)) == (({}, False) if is_proxy else ({ADDRESS: Holder(PROXY)}, True))
+
+
+def test_a_sample_that_could_not_be_sent_does_not_make_a_proxy_look_like_a_machine():
+    class WithoutBudget(FakeResolver):
+        def request(self, ip, **options):
+            if str(ip) != ADDRESS:
+                raise DeviceError("it has given up")
+            super().request(ip, **options)
+
+    proxy, samples = Neighbour(PROXY, 0, others=6), {}
+    with pytest.raises(DeviceError):
+        search(resolver=WithoutBudget([proxy]), samples=samples)
+    assert search(proxy, samples=samples) == {}
+
+
+def test_a_first_answer_after_the_last_broadcasts_round_does_not_prolong_the_probe():
+    resolver = FakeResolver([Neighbour(CACHED, 2, is_cache=True), Neighbour(MACHINE, ROUNDS)])
+    search(resolver=resolver)
+    assert set(resolver.unicasts) == {CACHED}

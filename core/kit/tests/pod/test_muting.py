@@ -1,6 +1,8 @@
 """A standby's link on real packets: what passes while it is muted, its probe, and its takeover."""
 
 import contextlib
+import errno
+import os
 import socket
 import struct
 import subprocess
@@ -12,6 +14,8 @@ import pytest
 from dragoman_hookspecs import DeviceError, Link, Parameters, RateLimit, Safeguards
 from dragoman_kit import pod as kit
 from dragoman_kit.host import created_links, identity, tags
+from dragoman_kit.netlink import nfnetlink
+from dragoman_kit.pod import _muting
 from dragoman_kit.pod._holders import HolderSearch
 from dragoman_testkit import netns as namespaces
 from tests.policy import frames
@@ -277,3 +281,62 @@ def test_a_link_with_only_some_of_the_tables_counts_as_muted_and_can_be_unmuted(
 
     kit.unmute_link(lan.pod.netns, "net1")
     assert not kit.is_muted(lan.pod.netns, "net1")
+
+
+def failing(number):
+    def fail(*_):
+        raise OSError(number, os.strerror(number))
+
+    return fail
+
+
+@pytest.mark.parametrize(
+    ("number", "lacking"),
+    [
+        (errno.EPERM, "CAP_NET_ADMIN"),
+        *((number, "CONFIG_NETFILTER_EGRESS") for number in (errno.EOPNOTSUPP, errno.ENOENT, errno.EINVAL)),
+    ],
+)
+def test_a_node_that_cannot_mute_says_what_it_lacks_and_checks_again(host, monkeypatch, number, lacking):
+    _muting._try_muting.cache_clear()
+    with monkeypatch.context() as old_kernel:
+        old_kernel.setattr(nfnetlink, "commit", failing(number))
+        assert lacking in kit.muting_obstacle()
+    assert kit.muting_obstacle() == ""
+
+
+def test_a_passing_error_is_neither_an_obstacle_nor_a_success(lan, monkeypatch):
+    lan.attach()
+    _muting._try_muting.cache_clear()
+    monkeypatch.setattr(nfnetlink, "commit", failing(errno.ENOMEM))
+    with pytest.raises(DeviceError, match="check whether this node can mute"):
+        kit.muting_obstacle()
+    for change in (kit.mute_link, kit.unmute_link):
+        with pytest.raises(DeviceError, match="mute link net1"):
+            change(lan.pod.netns, "net1")
+
+
+def test_a_link_that_its_pod_has_deleted_can_be_unmuted(lan):
+    lan.attach()
+    with lan.pod.entered():
+        ip("link delete net1")
+    kit.unmute_link(lan.pod.netns, "net1")
+    assert not kit.is_muted(lan.pod.netns, "net1")
+
+
+@pytest.mark.nftables
+def test_the_check_finds_the_right_rules_on_another_hook(lan):
+    lan.attach()
+    table = f"dragoman-mute-{tags.digest('net1', 8)}"
+    with lan.pod.entered():
+        listed = subprocess.check_output(["nft", f"list table inet {table}"], text=True)
+        moved = f"delete table inet {table}\n" + listed.replace("hook prerouting", "hook forward")
+        subprocess.run(["nft", "--file", "-"], input=moved, text=True, check=True)
+    assert kit.MutingCheck().find_damaged([(lan.pod.netns, "net1")])
+
+
+def test_a_standby_learns_no_neighbour_from_the_requests_that_it_hears(lan):
+    lan.attach()
+    assert not lan.reaches(V4, seconds=0.1)
+    with lan.pod.entered():
+        assert "lladdr" not in ip("neighbour show dev net1", options=["-4"])

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from dragoman_kit import pod as kit
-from dragoman_kit.pod import _arp_schedule, _carrier, _takeover
+from dragoman_kit.pod import _arp_schedule, _carrier, _holders, _neighbours, _takeover
 from dragoman_testkit.waiting import until
 from tests.policy import frames
 from tests.support.iproute import ip
@@ -159,3 +159,39 @@ def test_a_link_with_carrier_is_not_ready_while_it_or_its_way_to_the_wire_is_not
         return _carrier.wait_for_carrier(lan.pod.netns, index, 0) is None
 
     until(is_awaited, "the link is not ready")
+
+
+def test_a_link_that_its_pod_has_set_down_has_nothing_to_announce(lan, monkeypatch):
+    lan.attach()
+    with lan.pod.entered():
+        ip("link set net1 down")
+    kit.unmute_link(lan.pod.netns, "net1")
+    sent = []
+    monkeypatch.setattr(_neighbours, "send_announcements", lambda *arguments, **_: sent.append(arguments))
+    kit.announce_link(lan.pod.netns, "net1", ADDRESSES, identity=lan.identity, router=False, urgent=True)
+    assert sent == []
+
+
+def test_a_link_solicits_no_router_from_a_tentative_address(lan):
+    write_sysctls(lan.pod, {"ipv6/conf/default/dad_transmits": 600, "ipv6/conf/default/accept_dad": 1})
+    lan.attach()
+    with lan.pod.entered():
+        ip("address flush dev net1 scope link", "address add fe80::10/64 dev net1")
+        assert "fe80::10" in ip("address show dev net1 tentative")
+    assert _takeover._soliciting_address(lan.pod.netns, _takeover.read_link(lan.pod.netns, "net1")) is None
+
+
+def test_the_announcements_of_a_link_that_was_muted_again_do_not_leave_it(lan):
+    lan.attach()
+    with lan.capture() as capture:
+        kit.announce_link(lan.pod.netns, "net1", ADDRESSES, identity=lan.identity, router=False, urgent=True)
+        assert lan.sent(capture) == []
+
+
+def test_a_standbys_next_probe_does_not_sample_the_subnet_again(lan, monkeypatch):
+    monkeypatch.setattr(_holders, "_SAMPLE_SECONDS", 3600)
+    searches = []
+    monkeypatch.setattr(_holders.HolderSearch, "run", lambda search: searches.append(search) or {})
+    lan.attach()
+    assert lan.probe() == lan.probe() == {}
+    assert searches[0].samples is searches[1].samples
