@@ -274,7 +274,8 @@ def quiet() -> Iterator[None]:
 async def running(folder: Path, *, inline: bool) -> AsyncIterator[Node]:
     node = Node(folder, inline=inline)
     await node.hooks.start()
-    tasks = [asyncio.create_task(work) for work in (node.reporting.run(), node.engine.sweeper.run())]
+    background = (node.reporting.run(), node.engine.sweeper.run(), node.engine.verifier.run())
+    tasks = [asyncio.create_task(work) for work in background]
     yield node
     for task in tasks:
         task.cancel()
