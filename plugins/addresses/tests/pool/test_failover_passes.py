@@ -12,8 +12,8 @@ from dragoman_hookspecs import Context
 from dragoman_kit.annotations import PoolRecord, with_record
 from tests.objects.addresses import NODES, address_pool, claim, node_object
 
+from .fixed_address import FREE
 from .stepping import SteppedQueue, VersionedCluster
-from .test_reservation_rules import FREE
 
 ADDRESS, SECONDS = "192.0.2.50", 10
 PODS = "/api/v1/namespaces/shop/pods"

@@ -14,8 +14,8 @@ from dragoman_hookspecs import AddressLease, AddressRole, ApiRefused, ChooseRole
 from tests.objects.addresses import NODES, node_object
 
 from .cluster import Observed
+from .fixed_address import ASSIGNED, FREE
 from .stepping import SteppedQueue, VersionedCluster
-from .test_reservation_rules import ASSIGNED, FREE
 
 ACTIVE, STANDBY, PERMANENT = AddressRole.ACTIVE, AddressRole.STANDBY, AddressRole.PERMANENT
 DRIVER = "net.example.com"

@@ -7,13 +7,9 @@ import pytest
 from dragoman_addresses.model import _failover
 from dragoman_addresses.model._pod import Pod
 from dragoman_addresses.model._reservations import (
-    FIXED,
-    SPEC_KEY,
     STATE_KEY,
     Holder,
-    Owner,
     Reservation,
-    new_reservation,
 )
 from dragoman_addresses.pool.reservations._reservation_rules import (
     NO_ROLE_KEY,
@@ -30,17 +26,15 @@ from dragoman_addresses.pool.reservations._reservation_rules import (
     decide,
     reported,
 )
-from dragoman_hookspecs import AddressRole, AssignedAddresses
+from dragoman_hookspecs import AddressRole
 from dragoman_kit.generated import annotation
-from dragoman_kit.pools import ipset
+
+from .fixed_address import ASSIGNED, BLANK, FREE, MAC
 
 ACTIVE, STANDBY, UNCONFIRMED, PERMANENT = map(AddressRole, ("active", "standby", "unconfirmed", "permanent"))
 HANDOVER = AddressRole.HANDOVER
-MAC = "02:00:00:00:00:50"
 READY = Pod(uid="pod-uid", ready_status="True")
 
-BLANK = new_reservation("r", "lan", "shop", Owner(kind=FIXED, name="192.0.2.50"), "")
-FREE = BLANK.with_addresses((ipset.number("192.0.2.50"),))
 OWN = Holder(node="a", lease="own", pod="pod", pod_uid="pod-uid", label="label-a")
 HELD = FREE.with_holders([OWN])
 MARKED = _failover.recorded(HELD, _failover.Failover(seconds=3))
@@ -52,9 +46,6 @@ OF_ANOTHER = MARKED.with_holders([replace(OWN, lease="other")])
 OF_ANOTHER_NODE = MARKED.with_holders([replace(OWN, node="b", label="label-b")])
 DELETED = Reservation(FREE.body | {"metadata": FREE.body["metadata"] | {"deletionTimestamp": "now"}})
 
-ASSIGNED = AssignedAddresses(
-    addresses=("192.0.2.50/24",), mac=MAC, state={STATE_KEY: "r", SPEC_KEY: BLANK.body["spec"]}
-)
 PLAIN = Lease(id="own", assigned=ASSIGNED)
 
 
