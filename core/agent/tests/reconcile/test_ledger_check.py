@@ -53,6 +53,24 @@ async def test_an_address_that_no_status_shows_is_kept_until_its_pod_ends(world,
     assert (world.in_pods()["last"], world.check.problem()) == (FIRST, None)
 
 
+@pytest.mark.parametrize(("has_ended", "address"), [(True, FIRST), (False, SECOND)])
+async def test_such_an_address_is_freed_although_a_restarted_runtime_sends_no_stop_event(world, has_ended, address):
+    await world.start("old", "dummy0", reported=False)
+    await world.restart("emptied")
+    background = [asyncio.create_task(work()) for work in world.node.engine.background()]
+    if has_ended:
+        _, sandbox = world.pods.pop("old")
+        world.kernel.remove_namespace(sandbox.netns_path)
+
+    await world.node.clock.advance(60)
+    for task in background:
+        task.cancel()
+    await world.start("new", "dummy1")
+
+    assert world.in_pods()["new"] == address
+    assert (world.check.problem() is None) == has_ended
+
+
 async def test_rows_of_claims_that_have_ended_since_the_copy_go_without_touching_a_device_in_use(world):
     await world.start("a", "dummy0")
     await world.start("b", "dummy1")

@@ -48,9 +48,10 @@ class Engine:
 
     def background(self) -> Sequence[Work]:
         """Return the tasks to run while the agent is active."""
-        periodic = self.verifier.run, self.roles.run, self.sweeper.run, self.recovery.run, self.sandboxes.resync_missed
+        periodic = self.verifier.run, self.roles.run, self.sweeper.run, self.recovery.run
         watches = self.watch_links, self.holders.run
-        return *watches, self.sandboxes.lookup.run, self.rebuild.run, self.status_check.run, *periodic
+        sandboxes = self.sandboxes.lookup.run, self.sandboxes.resync_missed, self.sandboxes.forget_ended
+        return *watches, *sandboxes, self.rebuild.run, self.status_check.run, *periodic
 
     async def watch_links(self) -> None:
         """Reconcile the claims whose links the kernel removes from pods, until cancelled."""

@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from dragoman.model.allocations.admitted_pods import AccessCache
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.claims.sandboxes import Sandbox
+from dragoman_hookspecs import Netns
 
 
 @dataclass(slots=True)
@@ -28,6 +29,8 @@ class RunningSandbox:
     """Those of ``named_claims`` whose devices it may have. The others were allocated anew."""
     guard_mounts: dict[str, str] = field(default_factory=dict)
     """The ``Sandbox.guard_mounts`` of all the runtime's lists."""
+    listed_netns: Netns | None = None
+    """Its network namespace when the runtime listed it; None if it was not listed, or none could be seen."""
     has_unknown_claims: bool = False
     """Its pod has yet to be looked up, or the API server has not shown it."""
     access_cache: AccessCache = field(default_factory=AccessCache)

@@ -27,12 +27,14 @@ from dragoman.reconcile import access
 from dragoman.reconcile.runtime_events.pod_lookup import PodLookup
 from dragoman.reconcile.shared.context import EngineContext
 from dragoman.reconcile.worker import Workers
-from dragoman_hookspecs import DeviceError, DragomanError
+from dragoman_hookspecs import DeviceError, DragomanError, Netns
 
 LOOKUP_TIMEOUT = 1.0
 """Seconds that a container waits for its pod's claims to be looked up and checked; runtimes give a plugin 2 s."""
 RESYNC_DELAY, RESYNC_ATTEMPTS = 10.0, 2
 """When and how often a prepared claim without a sandbox makes the agent ask for the runtime's list again."""
+ENDED_INTERVAL = 30.0
+"""Seconds between two searches for sandboxes that have ended without an event."""
 
 
 class SandboxService:
@@ -68,6 +70,8 @@ class SandboxService:
             running = self._add(sandbox)
             running.runtime_waits = False
             running.guard_mounts |= sandbox.guard_mounts
+            with suppress(DeviceError):
+                running.listed_netns = running.listed_netns or self._netns_now(running.sandbox)
             if sandbox.has_containers and not running.has_containers:
                 running.has_containers = True
                 self._warn_if_started(sandbox)
@@ -174,6 +178,21 @@ class SandboxService:
             attempts = Counter({uid: attempts[uid] + 1 for uid in before & self._without_sandbox()})
             if any(count <= RESYNC_ATTEMPTS for count in attempts.values()):
                 self._context.agent.runtime.resync()
+
+    async def forget_ended(self) -> None:
+        """Forget the listed sandboxes whose network namespace is gone. Runs until cancelled.
+
+        After a restart, containerd 2.1 lists the sandboxes that it finds, but sends no event when one of them stops.
+        """
+        while True:
+            await self._context.clock.sleep(ENDED_INTERVAL)
+            for running in list(self._table.running.values()):
+                with suppress(DeviceError):
+                    if running.listed_netns and running.listed_netns != self._netns_now(running.sandbox):
+                        self._workers.request(self._forget(running.sandbox))
+
+    def _netns_now(self, sandbox: Sandbox) -> Netns | None:
+        return self._context.links.find_netns(sandbox.netns_path) if sandbox.netns_path else None
 
     async def _refused_device_nodes(self, running: RunningSandbox, deadline: float) -> str:
         """Return why a Network or class refuses the pod a device that has no attach, as under vfio, or ""."""
