@@ -35,7 +35,7 @@ def test_a_standby_on_a_stacked_link(kind, check):
 @pytest.mark.extended
 def test_a_standby_on_a_vf(nics, check):
     vfs.create(1)
-    sh("ip link set virt0 up; ip link add switch link virt0 type macvlan mode passthru")
+    sh("ip link set virt0 down; ip link set virt0 name switch")
     with netns.pod() as pod:
         lan = Lan("pf0v0", pod)
         try:

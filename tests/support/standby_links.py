@@ -12,6 +12,7 @@ from dragoman_hookspecs import Link, Parameters, RateLimit, Safeguards
 from dragoman_kit import pod as kit
 from dragoman_kit.host import created_links, identity
 from dragoman_kit.pod._asking import Announcement, Asker, AttachedLink, repeat_announcements
+from dragoman_kit.pod._own_macs import on_this_node
 from dragoman_testkit import netns as namespaces
 from dragoman_testkit.waiting import until
 from tests.policy import frames
@@ -28,12 +29,7 @@ _CABLING = {
     "whole link": ["link add {} type veth peer name switch"],
     "macvlan": [_PARENT, "link add {} link parent type macvlan mode bridge"],
     "ipvlan": [_PARENT, "link add {} link parent type ipvlan mode l2"],
-    "vlan": [
-        "link add parent up type veth peer name trunk",
-        "link set trunk up",
-        "link add switch link trunk type vlan id 7",
-        "link add {} link parent type vlan id 7",
-    ],
+    "vlan": [_PARENT, "link add {} link parent type vlan id 7"],
     "bridge port": [
         _PARENT,
         "link add br0 up type bridge",
@@ -66,6 +62,8 @@ class Lan:
 
         ip(f"link set switch netns {self.client.netns.path}")
         with self.client.entered():
+            if kind == "vlan":
+                ip("link set switch name trunk up", "link add switch link trunk type vlan id 7")
             ip("link set switch up")
         self.give_client(f"{CLIENT[V4]}/24", f"{CLIENT[V6]}/64")
 
@@ -169,7 +167,7 @@ def check_silence_and_takeover(lan):
 
 
 def check_questions(lan):
-    """Check that a muted link hears a holder by unicast, and only while that has the address."""
+    """Check that a muted link hears a holder by unicast, and only while that has the address at that MAC."""
     lan.give_client(*ADDRESSES)
     lan.attach()
     link, asker = AttachedLink(lan.pod.netns, "net1", lan.identity), Asker()
@@ -183,7 +181,10 @@ def check_questions(lan):
 
     with contextlib.closing(asker):
         for address in (V4, V6):
+            assert ask(address, "02:00:00:00:00:99", 0.05) == set()
+        for address in (V4, V6):
             assert ask(address, None, 30) == ask(address, mac, 30) == {(address, mac)}
+        assert on_this_node([mac]) == set()
 
         with lan.client.entered():
             ip(*(f"address delete {address} dev switch" for address in ADDRESSES))
