@@ -18,6 +18,8 @@ _FIRST_FIXED, _FIRST_ORDINARY, _FIRST_SERVICE = (ipaddress.ip_address(f"10.128.{
 _ADDRESSES_OF_LIST = 7
 """Every second item has so many addresses, and the others have one. So 256 items reach the limit of 1,024."""
 _UNMATCHED_PER_ITEM = 4
+_OTHERS_PER_ITEM = 37
+"""In a large namespace, which then has 10,000 pods at 250 items."""
 _PODS_PER_NODE = 50
 _ROLES = {"first-pod": "app-0", "spare-pod": "app-0", "plain-pod": "other"}
 """The seed's holder, standby and ordinary pod, each with its label."""
@@ -83,12 +85,28 @@ def cluster(seed: Seed, items: int) -> Iterator[dict]:
     yield from dump.objects
 
 
+def large_namespace(seed: Seed, items: int) -> Iterator[dict]:
+    """Yield a dump in which each item with one address has two standbys, and every tenth also a displaced pod."""
+    dump = _Dump(seed, network(items))
+    for item in range(items):
+        app, (held, *free) = f"app-{item}", _addresses(item)
+        dump.add_holder(app, held)
+        for _ in range(0 if free else 2):
+            dump.add_standby(app, held)
+        if item % 10 == 0:
+            dump.add_displaced(app, held)
+        for _ in range(_OTHERS_PER_ITEM + bool(free)):
+            dump.add_ordinary("other")
+        yield _deployment(app, app, replicas=1 if free else 3)
+    yield from dump.objects
+
+
 def standbys(seed: Seed, count: int) -> Iterator[dict]:
     """Yield a dump with so many standbys for one address, and as many LoadBalancer Services in the Network's range."""
     dump = _Dump(seed, network(1))
     dump.add_holder("app-0", str(_FIRST_FIXED))
     for _ in range(count):
-        dump.add_standby("app-0")
+        dump.add_standby("app-0", str(_FIRST_FIXED))
     yield from dump.objects
     yield _deployment("app-0", "app-0", replicas=1 + count)
     for number in range(count):
@@ -117,8 +135,11 @@ class _Dump:
         use["workload"] = {"kind": "Deployment", "name": app}
         reservation["metadata"]["annotations"]["dragoman.dev/last-use"] = json.dumps(use)
 
-    def add_standby(self, app: str) -> None:
-        self._add_pod("spare-pod", app, str(_FIRST_FIXED))
+    def add_standby(self, app: str, address: str) -> None:
+        self._add_pod("spare-pod", app, address)
+
+    def add_displaced(self, app: str, address: str) -> None:
+        self._add_pod("first-pod", app, address)
 
     def add_ordinary(self, app: str, job: str = "") -> None:
         address = _FIRST_ORDINARY + 2 * self._pods

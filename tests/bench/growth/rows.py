@@ -212,6 +212,12 @@ ROWS = [
     Row(
         "cluster; standbys and Services", in_cluster([*_OF_FIXED, "explain deployment app-0"]), fixed.standbys, (3, 50)
     ),
+    Row(
+        "cluster; fixed items in a large namespace",
+        in_cluster([*_OF_FIXED, "explain deployment app-0", "explain"]),
+        fixed.large_namespace,
+        (3, 25),
+    ),
     Row("allocator, decode_list; nodes", library(_DECODE), inputs.slices, (5, 500)),
     Row("allocator, allocate; nodes", library(_ALLOCATE), inputs.slices, (5, 500)),
     Row("metadata, read_file; devices", library(_METADATA), _plain(inputs.device_metadata), (1, 1000)),
