@@ -57,6 +57,15 @@ def lower_on_host(host: Netlink, target: Netns, link: LinkInfo) -> LinkInfo | No
     return lower if is_peer else None
 
 
+def leads_to_bridge(target: Netns, link: LinkInfo) -> bool:
+    """Return whether a link is a veth whose peer is a port of the host. Raises ``OSError``."""
+    if link.kind != "veth":
+        return False
+    with Netlink() as host:
+        peer = lower_on_host(host, target, link)
+    return bool(peer and peer.master)
+
+
 def _awaits_linkwatch(target: Netns, link: LinkInfo) -> bool:
     """Return whether linkwatch has yet to start the link or, for a veth link, its port or that port's bridge."""
     # In the dormant mode, only a supplicant would report the link as running.

@@ -379,8 +379,9 @@ class PodLink:
         The kernel announces only at the moment when the link comes up. Probed addresses are added later than that.
         Hardware (a link without a ``kind``) has no carrier yet, and a bridge's port may not forward yet.
         """
-        may_be_lost = was_probed or self.link.kind in (None, "veth")
-        if self.safeguards.muted or not may_be_lost or not _neighbours.is_ethernet(self.link):
+        if self.safeguards.muted or not addresses or not _neighbours.is_ethernet(self.link):
+            return
+        if not (was_probed or self.link.kind is None or _carrier.leads_to_bridge(self.target, self.link)):
             return
 
         ips = announced_addresses(self.parameters, (entry["local"] for entry in addresses))
