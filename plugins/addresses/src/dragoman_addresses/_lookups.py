@@ -1,6 +1,7 @@
 """Reads nodes, pods and claims once for all parts of ``dragoman explain`` and ``status``."""
 
-from collections.abc import Iterable
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
 
 from dragoman_addresses.model._conflicts import DownNode
 from dragoman_addresses.model.claims import Usage, usages, with_standings
@@ -44,6 +45,16 @@ def pod_of(objects: ObjectReader, usage: Usage) -> JsonObject:
 def usages_in(objects: ObjectReader, namespace: str) -> list[Usage]:
     """Return the addresses of the claims in a namespace, or in all namespaces for ""."""
     return usages_of(objects, objects.list(RESOURCE_CLAIMS, namespace) or ())
+
+
+@once_per_reader
+def pooled_by_address(objects: ObjectReader, namespace: str) -> Mapping[int, Sequence[Usage]]:
+    """Return those of ``usages_in`` that are from a pool, by address."""
+    by_address = defaultdict(list)
+    for usage in usages_in(objects, namespace):
+        if usage.pool:
+            by_address[usage.address].append(usage)
+    return dict(by_address)
 
 
 def usages_of(objects: ObjectReader, claims: Iterable[JsonObject]) -> list[Usage]:

@@ -10,7 +10,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from dragoman_addresses._lookups import node_states, pods_by_name, readable_scope, usages_in
+from dragoman_addresses._lookups import node_states, pods_by_name, pooled_by_address, readable_scope
 from dragoman_addresses._pod_links import PodLink, read_sources, standby_obstacle
 from dragoman_addresses.model import _fixed, _jobs
 from dragoman_addresses.model._diagnosis import UNKNOWN_POD, Diagnosis, Wait, WaitState
@@ -51,8 +51,8 @@ class CommandView:
 
     def usage(self, address: int, node: str) -> Usage | None:
         objects = self.request.objects
-        by_address = _holders_by_address(objects, readable_scope(self.request, objects))
-        found = (usage for usage in by_address.get(address, ()) if node in ("", usage.node))
+        by_address = pooled_by_address(objects, readable_scope(self.request, objects))
+        found = (usage for usage in by_address.get(address, ()) if not usage.standby and node in ("", usage.node))
         return min(found, key=lambda usage: not usage.live, default=None)
 
     def node(self, name: str) -> NodeState | None:
@@ -86,15 +86,6 @@ def _blocks(objects: ObjectReader) -> dict[int, list[JsonObject]]:
         if network := network_of(body):
             by_segment[whole_segments(network).start].append(body)
     return by_segment
-
-
-@once_per_reader
-def _holders_by_address(objects: ObjectReader, namespace: str) -> dict[int, list[Usage]]:
-    by_address = defaultdict(list)
-    for usage in usages_in(objects, namespace):
-        if usage.pool and not usage.standby:
-            by_address[usage.address].append(usage)
-    return by_address
 
 
 @once_per_reader
@@ -233,7 +224,7 @@ def _nodes_with(objects: ObjectReader, pool: Pool) -> Iterator[tuple[str, JsonOb
     Blocks also show the unused addresses of a node, but a dump may have only claims.
     """
     if not (segments := _blocks(objects)):
-        in_use = (usage for found in _holders_by_address(objects, "").values() for usage in found)
+        in_use = (usage for found in pooled_by_address(objects, "").values() for usage in found if not usage.standby)
         yield from ((usage.node, None) for usage in in_use if pool.assigns(usage.address))
     for block in (block for blocks in segments.values() for block in blocks):
         node = text_at(block, "spec", "nodeName")

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from dragoman_addresses import _waiting_pods
-from dragoman_addresses._lookups import down_nodes, pod_of, usages_in, usages_of
+from dragoman_addresses._lookups import down_nodes, pod_of, pooled_by_address, usages_of
 from dragoman_addresses.model import _jobs, _missed_addresses, _stalled_updates
 from dragoman_addresses.model._diagnosis import WaitState
 from dragoman_addresses.model._failover import UNREADY_SECONDS
@@ -77,9 +77,8 @@ def _explain_role(request: ExplainSubject, pod: Pod, pool: Pool, assigned: Seque
         return
     addresses = " and ".join(str(ipset.ip(usage.address)) for usage in assigned if usage.interface == own.interface)
     # The old pod of an update has no role. Few such pods have a standby, so that is worth no costly list.
-    of_namespace = usages_in(request.objects if own.role else request.nearby, own.namespace)
-    of_address = (usage for usage in of_namespace if usage.pool and usage.address == own.address)
-    others = [usage for usage in of_address if usage.pod_uid != own.pod_uid]
+    by_address = pooled_by_address(request.objects if own.role else request.nearby, own.namespace)
+    others = [usage for usage in by_address.get(own.address, ()) if usage.pod_uid != own.pod_uid]
 
     if own.is_displaced:
         yield _displaced(request, own, addresses, others)

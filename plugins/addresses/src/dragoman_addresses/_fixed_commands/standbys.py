@@ -7,7 +7,7 @@ import time
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
-from dragoman_addresses._lookups import down_nodes, pod_of, usages_in
+from dragoman_addresses._lookups import down_nodes, pod_of, pooled_by_address
 from dragoman_addresses._missing_pools import pools_in_use
 from dragoman_addresses.model import _stalled_updates
 from dragoman_addresses.model._pod import Pod
@@ -28,8 +28,8 @@ def problems(request: ExplainStatus) -> Iterator[Problem | Cause]:
 
     now = time.time()
     for (namespace, address), standbys in sorted(_standbys(request).items()):
-        of_address = (usage for usage in usages_in(request.objects, namespace) if usage.address == address)
-        holders = [usage for usage in of_address if usage.pool and usage.live]
+        of_address = pooled_by_address(request.objects, "").get(address, ())
+        holders = [usage for usage in of_address if usage.namespace == namespace and usage.live]
         if len(holders) == 1:  # Otherwise the address is moving.
             yield from _of_address(request.objects, holders[0], standbys, now)
 

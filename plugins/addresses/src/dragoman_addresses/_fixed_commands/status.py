@@ -6,10 +6,10 @@ claims.
 
 import itertools
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 
-from dragoman_addresses._lookups import node_states
+from dragoman_addresses._lookups import node_states, pooled_by_address
 from dragoman_addresses._missing_pools import pools_in_use
 from dragoman_addresses.model._fixed import item_of, select
 from dragoman_addresses.model._missed_addresses import missed_address
@@ -136,19 +136,13 @@ def _unused(request: ExplainStatus, pool: Pool, members: Sequence[_PoolPod]) -> 
             )
 
 
-def _is_held(item: FixedItem, held: set[int]) -> bool:
+def _is_held(item: FixedItem, held: Container[int]) -> bool:
     return any(address in held for slot in item.slots for address in slot.addresses)
 
 
 def _is_held_elsewhere(objects: ObjectReader, pool: Pool, item: FixedItem) -> bool:
-    if _is_held(item, _held_anywhere(objects)):
+    if _is_held(item, pooled_by_address(objects, "")):
         return True
     # A node that is down stays the holder after its pod's claim is gone.
     stored = select(_reservations(objects) or (), pool, item.spec.namespace, item.slots)
     return any(reservation.holders for _, reservation in stored)
-
-
-@once_per_reader
-def _held_anywhere(objects: ObjectReader) -> set[int]:
-    claims = objects.list(RESOURCE_CLAIMS) or ()
-    return {usage.address for claim in claims if named_pools(claim) for usage in usages(claim) if usage.pool}
