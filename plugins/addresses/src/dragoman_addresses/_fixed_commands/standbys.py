@@ -5,17 +5,17 @@ Without a standby, it reads no pods.
 
 import time
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 
-from dragoman_addresses._lookups import down_nodes, pod_of, pooled_by_address
+from dragoman_addresses._lookups import down_nodes, pooled_by_address
 from dragoman_addresses._missing_pools import pools_in_use
 from dragoman_addresses.model import _stalled_updates
 from dragoman_addresses.model._pod import Pod
 from dragoman_addresses.model._readiness import Readiness
 from dragoman_addresses.model._stalled_updates import Standby
 from dragoman_addresses.model.claims import Usage, usages
-from dragoman_hookspecs import Cause, ExplainStatus, ObjectReader, Problem
-from dragoman_kit.commands.kinds import RESOURCE_CLAIMS
+from dragoman_hookspecs import Cause, ExplainStatus, JsonObject, ObjectReader, Problem
+from dragoman_kit.commands.kinds import PODS, RESOURCE_CLAIMS
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.pools import ipset
 
@@ -26,12 +26,13 @@ def problems(request: ExplainStatus) -> Iterator[Problem | Cause]:
     if not any(object_at(pool, "spec").get("fixed") for pool in pools):
         return
 
-    now = time.time()
-    for (namespace, address), standbys in sorted(_standbys(request).items()):
+    now, by_address = time.time(), _standbys(request)
+    bodies = _pods(request.objects, by_address)
+    for (namespace, address), standbys in sorted(by_address.items()):
         of_address = pooled_by_address(request.objects, "").get(address, ())
         holders = [usage for usage in of_address if usage.namespace == namespace and usage.live]
         if len(holders) == 1:  # Otherwise the address is moving.
-            yield from _of_address(request.objects, holders[0], standbys, now)
+            yield from _of_address(request.objects, holders[0], standbys, bodies, now)
 
 
 def _standbys(request: ExplainStatus) -> dict[tuple[str, int], list[Usage]]:
@@ -47,13 +48,21 @@ def _standbys(request: ExplainStatus) -> dict[tuple[str, int], list[Usage]]:
     return by_address
 
 
+def _pods(objects: ObjectReader, places: Collection[tuple[str, int]]) -> dict[str, JsonObject]:
+    """Return the pods that have these addresses, by UID. All pods of a large namespace would take much memory."""
+    uids = {usage.pod_uid for _, address in places for usage in pooled_by_address(objects, "").get(address, ())}
+    namespaces = sorted({namespace for namespace, _ in places})
+    bodies = (body for namespace in namespaces for body in objects.list(PODS, namespace) or ())
+    return {uid: body for body in bodies if (uid := text_at(body, "metadata", "uid")) in uids}
+
+
 def _of_address(
-    objects: ObjectReader, holder: Usage, standbys: Sequence[Usage], now: float
+    objects: ObjectReader, holder: Usage, standbys: Sequence[Usage], bodies: Mapping[str, JsonObject], now: float
 ) -> Iterator[Problem | Cause]:
-    address, holder_body = f"the fixed address {ipset.ip(holder.address)}", pod_of(objects, holder)
+    address, holder_body = f"the fixed address {ipset.ip(holder.address)}", bodies.get(holder.pod_uid, {})
     holder_pod, holder_readiness = Pod.of(holder_body), Readiness.of(holder_body)
-    bodies = (pod_of(objects, usage) for usage in standbys)
-    pods = [Standby(Pod.of(body), Readiness.of(body), holder_pod) for body in bodies]
+    of_standbys = (bodies.get(usage.pod_uid, {}) for usage in standbys)
+    pods = [Standby(Pod.of(body), Readiness.of(body), holder_pod) for body in of_standbys]
 
     ready = [standby for standby in pods if standby.readiness.is_ready and not standby.pod.is_terminating]
     # A holder that is ending, or whose node is down, is unready too, and has reports of its own.
