@@ -19,7 +19,7 @@ from dragoman_hookspecs import (
 )
 from dragoman_kit.host import identity
 from dragoman_kit.netlink import Netlink
-from dragoman_kit.pod import _carrier, end_early_probes, move_in, snapshot
+from dragoman_kit.pod import _carrier, _neighbours, end_early_probes, move_in, snapshot
 from dragoman_testkit.waiting import until
 from tests.support.early_probes import check_free_address, check_taken_address, create_link, probe
 from tests.support.iproute import ip
@@ -73,6 +73,16 @@ def test_a_bridge_link_without_a_probe_announces_once_its_port_forwards(pod):
         move_in(snapshot(link), Parameters(pod_if_name="net1", addresses=(ADDRESS,)), pod.netns)
         ip("link set port state up")
         until(lambda: any(request.address == "192.0.2.10" for request in requests), "the address is announced")
+
+
+def test_a_veth_that_leads_to_no_bridge_leaves_the_announcement_to_the_kernel(host, pod, monkeypatch):
+    repeated = []
+    monkeypatch.setattr(_neighbours, "announce_on_carrier", lambda *arguments, **_: repeated.append(arguments))
+    link = create_nic(host)
+    with neighbour("switch") as requests:
+        move_in(snapshot(link), Parameters(pod_if_name="net1", addresses=(ADDRESS,)), pod.netns)
+        until(lambda: any(request.address == "192.0.2.10" for request in requests), "the address is announced")
+    assert not repeated
 
 
 def test_a_nic_of_the_host_probes_too(host, pod):
