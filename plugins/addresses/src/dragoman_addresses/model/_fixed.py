@@ -28,7 +28,8 @@ from dragoman_kit.pools.fixed import FixedItem, Slot, first_match
 
 def item_of(pool: Pool, pod: Pod) -> FixedItem | None:
     """Return the item that matches a pod."""
-    return first_match(pool.fixed, pod.namespace, pod.labels, pod.replica.set_name if pod.replica else None)
+    items = [pool.fixed[position] for position in pool.fixed_index.candidates(pod.namespace, pod.labels)]
+    return first_match(items, pod.namespace, pod.labels, pod.replica.set_name if pod.replica else None)
 
 
 def slots_of(pool: Pool, pod: Pod) -> tuple[Slot, ...]:

@@ -15,6 +15,7 @@ from http import HTTPStatus
 from ipaddress import IPv4Network, IPv6Network
 
 from dragoman_addresses.model import _shared_wires
+from dragoman_addresses.model._item_index import ItemIndex
 from dragoman_addresses.model._shared_wires import WiredRange
 from dragoman_hookspecs import AssignedAddresses, DeviceError, Fault, InvalidConfig, JsonObject, Route
 from dragoman_kit import schema
@@ -59,6 +60,7 @@ class Pool:
     whereabouts: WhereaboutsSpec | None
     """Set if the pool shares its ranges with the IPAM plugin whereabouts."""
     fixed: tuple[FixedItem, ...] = ()
+    fixed_index: ItemIndex = field(default_factory=ItemIndex, compare=False, repr=False)
     fixed_slots: Mapping[str, tuple[FixedItem, Slot]] = field(default_factory=dict, compare=False, repr=False)
     """The slots of ``fixed`` by their names, each with its item."""
     written_fixed: tuple[FixedSpec, ...] = ()
@@ -349,6 +351,7 @@ def _pool(name: str, spec_json: str) -> Pool:
         whereabouts=spec.whereabouts,
         group_by=spec.group_by,
         fixed=fixed,
+        fixed_index=ItemIndex([item.spec for item in fixed]),
         written_fixed=spec.fixed,
         fixed_addresses=fixed_addresses,
         empty_values=tuple(schema.empty_errors(PoolSpec, written, "spec")),
