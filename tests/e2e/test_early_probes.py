@@ -100,3 +100,17 @@ async def test_the_attach_probes_again_without_a_fresh_result(prepare, loss):
     sandboxes.go.set()
     await harness.running("app")
     assert link_of(harness, "app").addresses[0] != f"{probed}/26"
+
+
+@pytest.mark.extended
+async def test_the_container_waits_until_a_nic_has_the_carrier_back_that_it_had_for_its_probe(prepare):
+    harness, sandboxes, wire, _ = await prepare({"type": "netdev", "ranges": ["192.0.2.64/26"]}, "app")
+    with wire.switch.entered():
+        ip("link set node down")
+    sandboxes.go.set()
+    await harness.until(lambda: harness.waits("app"), "the container is held back")
+
+    with wire.switch.entered():
+        ip("link set node up")
+    await harness.running("app")
+    assert "has no carrier yet" not in str(harness.agent.log_tail(100))
