@@ -22,6 +22,8 @@ Plain ``pytest`` leaves this folder out. ``python -m tests.cluster --help`` has 
     DRAGOMAN_CONTAINERD      1.7 or 2.4, instead of 2.1
     DRAGOMAN_OCI_RUNTIME     crun instead of runc; it needs cgroup v2
 
+``DRAGOMAN_KUBE_CONTROLLERS`` is the controller manager's ``--controllers``.
+
 Each of the following names a folder of programs, and turns on tests that CI does not run:
 
     DRAGOMAN_CRIO_BIN        crio, pinns, conmon, skopeo; all nodes then run CRI-O, so use one pytest process

@@ -1,5 +1,6 @@
 """The programs of a node, with the words that start them."""
 
+import os
 import shutil
 from collections.abc import Callable, Mapping
 from pathlib import Path
@@ -153,6 +154,7 @@ def _controllers(disk: Path) -> list[str]:
         f"--service-account-private-key-file={disk / 'accounts.key'}",
         f"--root-ca-file={authority(disk)}",
         "--use-service-account-credentials",
+        f"--controllers={os.environ.get('DRAGOMAN_KUBE_CONTROLLERS', '*')}",
         f"--cert-dir={disk / 'certs'}",
     ]
 
