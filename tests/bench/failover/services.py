@@ -6,8 +6,8 @@ import re
 from typing import NamedTuple
 
 from dragoman_kit.pools.holders import FAILOVER_ANNOTATION
-from tests.bench.failover.client import PORT, Client
 from tests.cluster.daemonset.release import is_ready
+from tests.cluster.fleet.lan_client import PORT, Client
 from tests.cluster.fleet.lan_service import has_role, hears_holder, recipe
 from tests.cluster.harness.api import ApiError, Object
 from tests.cluster.harness.case import Case

@@ -15,8 +15,6 @@ from tests.cluster.fleet.lan_service import LINK
 from tests.cluster.harness.machines.machine import Machine
 
 PORT = 8080
-INTERVAL = 0.05
-"""Seconds between requests."""
 _TIMEOUT = 0.9
 """Seconds for a request. It ends before the kernel would repeat its SYN."""
 _OWN_ADDRESS, _UNUSED_ADDRESS = "192.168.1.2", "192.168.1.3"
@@ -34,11 +32,12 @@ class Client:
     """Fetches the page, which has its pod's name, and counts the replies to a broadcast ARP request.
 
     The page comes from whichever MAC the kernel has cached, as for any client. Only a broadcast shows a second pod.
-    The replies to it go to a MAC that nobody has, so they do not refresh that cache.
+    The replies to it go to a MAC that nobody has, so they do not refresh that cache. ``interval`` is in seconds.
     """
 
-    def __init__(self, address: str) -> None:
+    def __init__(self, address: str, interval: float = 0.05) -> None:
         self.address = address
+        self._interval = interval
         self.answers: list[Answer] = []
         self._macs_by_request: defaultdict[bytes, set[bytes]] = defaultdict(set)
 
@@ -82,7 +81,7 @@ class Client:
                 for number in itertools.takewhile(lambda _: not stop.is_set(), itertools.count()):
                     requests.create_task(self._fetch())
                     self._send_arp_request(arp, number)
-                    await asyncio.sleep(INTERVAL)
+                    await asyncio.sleep(self._interval)
                     self._read_arp_replies(arp)
 
     async def _fetch(self) -> None:
