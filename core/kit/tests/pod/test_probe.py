@@ -178,6 +178,18 @@ def test_behind_a_proxy_no_drawn_address_is_the_likely_one_of_the_router(
         assert attach(address, attempt=attempt, gateways=gateways).ips == (address,)
 
 
+def test_a_required_probe_does_not_wait_for_spanning_tree_on_a_bridge_without_an_uplink(host, pod):
+    tag = f"test/{next(_numbers)}"
+    created_links.ensure("eth1", tag, lambda _, name: ip(f"link add {name} type veth peer name port"))
+    ip("link add br0 up type bridge stp_state 1", "link set port up master br0")
+    parameters = Parameters(pod_if_name="net1", addresses=("192.0.2.10/24",), detect_conflicts=True)
+    saved = snapshot(Link(name="eth1", identity=identity.of_tag(tag)))
+
+    attached = move_in(saved, parameters, pod.netns, safeguards=Safeguards(probe=True))
+
+    assert attached.ips == ("192.0.2.10/24",)
+
+
 @FAMILIES
 def test_a_hidden_mac_finds_its_twin_and_never_appears_on_the_wire(attach, address):
     ip(f"link set switch address {STABLE}")

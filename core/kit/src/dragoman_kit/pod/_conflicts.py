@@ -8,7 +8,7 @@ import ipaddress
 import logging
 from collections.abc import Sequence
 
-from dragoman_hookspecs import AddressConflict, EarlyProbe, Netns, ProbeAttempt
+from dragoman_hookspecs import AddressConflict, EarlyProbe, Netns, Parameters, ProbeAttempt
 from dragoman_kit import netns
 from dragoman_kit.host.identity import identify
 from dragoman_kit.netlink import LinkInfo, Netlink, _configure, nlattr, wire
@@ -48,6 +48,22 @@ def blocking_bridge(host: Netlink, link: LinkInfo) -> int | None:
     attributes = dict(nlattr.split(message, _ATTRIBUTES_OFFSET))
     info = wire.decode_attribute(wire.LINK, _IFLA_LINKINFO, attributes[_IFLA_LINKINFO])
     return bridge.index if info.get(("data", "br_stp_state")) and not info.get(("data", "br_vlan_filtering")) else None
+
+
+def is_required(parameters: Parameters, attempt: ProbeAttempt, host_link: int | None) -> bool:
+    """Return whether a link may not start without its probe, which ``host_link`` sends if given. Raises ``OSError``.
+
+    A bridge with spanning tree and no uplink has no carrier until a pod's port has forwarded, which takes 30 s. Each
+    failed attach would start that time again, and there is nobody to ask meanwhile.
+    """
+    if attempt.is_long or not (parameters.detect_conflicts and host_link):
+        return attempt.is_long or parameters.detect_conflicts
+
+    with Netlink() as host:
+        sender = host.link_at(host_link)
+        if sender is None or sender.kind != "bridge" or sender.carrier:
+            return True
+        return any(port.master == sender.index and port.kind != "veth" for port in host.links())
 
 
 def carrier_timeout(link: LinkInfo, attempt: ProbeAttempt, *, required: bool) -> float:

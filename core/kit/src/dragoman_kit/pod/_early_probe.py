@@ -52,7 +52,8 @@ def probe_early(
                 stack.enter_context(_temporarily_up(netlink, link, mac, host.proc))
 
         sender = host_link or link.index
-        timeout = _conflicts.carrier_timeout(link, attempt, required=parameters.detect_conflicts)
+        required = _conflicts.is_required(parameters, attempt, host_link)
+        timeout = _conflicts.carrier_timeout(link, attempt, required=required)
         if not _carrier.wait_for_carrier(netns.own(), sender, timeout):
             return EarlyProbe.NO_CARRIER
 
@@ -67,7 +68,7 @@ def probe_early(
             account,
             attempt.addresses or parameters.addresses,
             host_link=host_link,
-            required=parameters.detect_conflicts,
+            required=required,
             likely_routers=_conflicts.unnamed_routers(attempt.drawn, gateways),
         )
         if not _carrier.wait_for_carrier(netns.own(), sender, 0):

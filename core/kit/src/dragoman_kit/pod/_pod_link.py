@@ -277,10 +277,10 @@ class PodLink:
 
     def _probe(self) -> None:
         attempt = self.safeguards.attempt or ProbeAttempt()
-        required = self.parameters.detect_conflicts or attempt.is_long
         if self._has_probed_early():
             return
         with step(f"detect address conflicts on link {self.link.name}"):
+            required = _conflicts.is_required(self.parameters, attempt, self.probe_on)
             _conflicts.probe(
                 _conflicts.account_in_hook(self.target, self.link, self.snapshot["identity"]),
                 attempt.addresses or self.parameters.addresses,
