@@ -7,7 +7,7 @@ import time
 
 import pytest
 
-from dragoman_hookspecs import AddressConflict, Link, Parameters, ProbeAttempt, ProbeUnfinished, Safeguards
+from dragoman_hookspecs import AddressConflict, Link, Parameters, ProbeAttempt, ProbeUnfinished, Route, Safeguards
 from dragoman_kit.host import created_links, identity
 from dragoman_kit.pod import move_in, snapshot
 from tests.support.iproute import ip, wait_until_local
@@ -176,6 +176,18 @@ def test_behind_a_proxy_no_drawn_address_is_the_likely_one_of_the_router(
             attach(address, attempt=attempt, gateways=gateways)
     else:
         assert attach(address, attempt=attempt, gateways=gateways).ips == (address,)
+
+
+@pytest.mark.parametrize(("destination", "is_refused"), [("default", False), ("198.51.100.0/24", True)])
+def test_behind_a_proxy_the_default_route_names_the_router(attach, destination, is_refused):
+    ip("route add local 192.0.2.0/24 dev lo")
+    attempt = ProbeAttempt(drawn=("192.0.2.254/24",))
+    routes = (Route(destination=destination, gateway="192.0.2.1"),)
+    if is_refused:
+        with pytest.raises(AddressConflict, match="answers for every address"):
+            attach("192.0.2.254/24", attempt=attempt, routes=routes)
+    else:
+        assert attach("192.0.2.254/24", attempt=attempt, routes=routes).ips == ("192.0.2.254/24",)
 
 
 def test_a_required_probe_does_not_wait_for_spanning_tree_on_a_bridge_without_an_uplink(host, pod):

@@ -150,6 +150,12 @@ def conflicts_on_host(link: LinkInfo, addresses: Sequence[str], gateways: Sequen
     return {address: holder.mac for address, holder in holders.items()}
 
 
+def drawn_routers(parameters: Parameters, attempt: ProbeAttempt, gateways: Sequence[str]) -> list[Interface]:
+    """Return the ``unnamed_routers`` of a pod's link. Its default route names the router as well as ``gateways``."""
+    default_routes = (route.normalised() for route in parameters.routes if not route.network.prefixlen)
+    return unnamed_routers(attempt.drawn, [*gateways, *(route.gateway for route in default_routes if route.gateway)])
+
+
 def unnamed_routers(drawn: Sequence[str], gateways: Sequence[str]) -> list[Interface]:
     """Return the drawn addresses that are their subnet's first or last host address, in families without a gateway.
 

@@ -69,7 +69,7 @@ def probe_early(
             attempt.addresses or parameters.addresses,
             host_link=host_link,
             required=required,
-            likely_routers=_conflicts.unnamed_routers(attempt.drawn, gateways),
+            likely_routers=_conflicts.drawn_routers(parameters, attempt, gateways),
         )
         if not _carrier.wait_for_carrier(netns.own(), sender, 0):
             raise OSError(errno.ENOLINK, "it has lost its carrier")

@@ -286,7 +286,7 @@ class PodLink:
                 attempt.addresses or self.parameters.addresses,
                 host_link=self.probe_on,
                 required=required,
-                likely_routers=_conflicts.unnamed_routers(attempt.drawn, self.gateways),
+                likely_routers=_conflicts.drawn_routers(self.parameters, attempt, self.gateways),
                 carrier_seconds=_conflicts.carrier_timeout(self.link, attempt, required=required),
             )
         if not attempt.is_last:
