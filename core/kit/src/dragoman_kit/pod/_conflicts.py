@@ -56,8 +56,10 @@ def is_required(parameters: Parameters, attempt: ProbeAttempt, host_link: int | 
     A bridge with spanning tree and no uplink has no carrier until a pod's port has forwarded, which takes 30 s. Each
     failed attach would start that time again, and there is nobody to ask meanwhile.
     """
-    if attempt.is_long or not (parameters.detect_conflicts and host_link):
-        return attempt.is_long or parameters.detect_conflicts
+    if attempt.is_long:
+        return True
+    if not (parameters.detect_conflicts and host_link):
+        return parameters.detect_conflicts
 
     with Netlink() as host:
         sender = host.link_at(host_link)
