@@ -41,6 +41,6 @@ def api():
 def world(api, tmp_path):
     world = World(api, tmp_path)
     yield world
-    world.stopped.set()
+    world.stop_controllers()
     for provider in world.providers:
         provider.call("stop")

@@ -1,17 +1,14 @@
 """The controller names the successor of a holder that has failed. The tests play the agents and the kubelets."""
 
-import contextlib
-import threading
 import time
 
 import pytest
 
 from dragoman_addresses.controller._failover import reconciler, rules
-from dragoman_addresses.controller.loop import AddressController
 from dragoman_addresses.model import _failover
 from dragoman_addresses.model._reservations import FIXED, Holder, Owner, new_reservation, read_reservation
 from dragoman_addresses.model.spec import POOLS
-from dragoman_hookspecs import ApiRefused, RunController
+from dragoman_hookspecs import ApiRefused
 from dragoman_kit.annotations import PoolRecord, with_record
 from dragoman_kit.pools import ipset
 from tests.objects.addresses import NODES, address_pool, claim, node_object
@@ -25,9 +22,9 @@ ITEM = {"namespace": "shop", "podLabels": {"app": "dns"}, "addresses": [ADDRESS]
 class Service:
     """The pods of one fixed address, each named after its node. The pod ``a`` is the first holder."""
 
-    def __init__(self, world, stack):
+    def __init__(self, world):
         self.api, self.cluster, self.uids = world.api, Filtered(world.api), {}
-        self._world, self._stack = world, stack
+        self._world = world
         pool = address_pool("lan", "203.0.113.0/24")
         self.api.create(POOLS, pool | {"spec": pool["spec"] | {"fixed": [ITEM]}})
         self.set_seconds(1)
@@ -38,13 +35,8 @@ class Service:
 
     def start_controller(self):
         """Start one that has no memory, and return once it has seen the reservation."""
-        self._stack.close()
-        request = RunController(cluster=self.cluster, stopped=threading.Event(), metrics=self._set_metrics)
-        controller = AddressController(self._world.context(""), None)
-        thread = threading.Thread(target=controller.run_controller, args=(request,), daemon=True)
-        thread.start()
-        self._stack.callback(thread.join)
-        self._stack.callback(request.stopped.set)
+        self._world.stop_controllers()
+        self._world.controller(cluster=self.cluster, metrics=self._set_metrics)
         until(lambda: _failover.read(self.reservation) is not None, "the holder is told")
 
     def _set_metrics(self, metrics):
@@ -132,8 +124,7 @@ class Service:
 @pytest.fixture
 def service(world, monkeypatch):
     monkeypatch.setattr(reconciler, "_RETRY_SECONDS", 0.05)
-    with contextlib.ExitStack() as stack:
-        yield Service(world, stack)
+    return Service(world)
 
 
 def test_the_address_leaves_an_unready_holder_after_the_wait_and_does_not_return(service):

@@ -1,12 +1,7 @@
 """The controller's event for a running pod that lacks its fixed address."""
 
-import threading
-
 import pytest
 
-from dragoman_addresses.controller.loop import AddressController
-from dragoman_addresses.settings import ControllerSettings
-from dragoman_hookspecs import RunController
 from tests.objects.addresses import claim
 
 from .fixed import LAN, create, item
@@ -28,9 +23,7 @@ def run_pod(world, name, host, labels=None):
 
 def start_controller(world):
     cluster = Filtered(world.api)
-    controller = AddressController(world.context(""), ControllerSettings())
-    request = RunController(cluster=cluster, stopped=world.stopped)
-    threading.Thread(target=controller.run_controller, args=(request,), daemon=True).start()
+    world.controller(cluster=cluster)
     return cluster
 
 

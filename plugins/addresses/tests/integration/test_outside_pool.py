@@ -1,7 +1,5 @@
 """A reservation follows its pool, and the error of a full pool counts the reservations in it."""
 
-import threading
-
 import pytest
 
 from dragoman_addresses.model._reservations import OUTSIDE_POOL, RESERVATIONS
@@ -37,8 +35,7 @@ def is_counting(world):
 
 
 def restart_controller(world, **settings):
-    world.stopped.set()
-    world.stopped = threading.Event()
+    world.stop_controllers()
     world.controller(**settings)
 
 

@@ -178,7 +178,7 @@ def test_the_controller_records_the_network_of_an_older_agents_pod_and_frees_its
     world.controller(retention_seconds=0)
     until(lambda: [has_last_use(Reservation(each)) for each in world.api.list(RESERVATIONS)] == [True], "one is left")
     until(lambda: world.cidrs() == {"192.0.2.1/32", "2001:db8::1/128"}, "the other's addresses are free")
-    world.stopped.set()
+    world.stop_controllers()
     Reservation(*world.api.list(RESERVATIONS)).with_holders([]).write(world.api)
 
     assert hosts(run_once(world, world.agent("a"), {FIRST: "lan", AFTER_CPU: "san"}))[1] == 1

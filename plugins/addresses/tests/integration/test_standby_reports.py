@@ -1,7 +1,6 @@
 """What ``status``, ``explain``, ``config check`` and the controller report about standbys."""
 
 import json
-import threading
 import time
 from dataclasses import replace
 
@@ -11,13 +10,11 @@ from click.testing import CliRunner
 from dragoman.cli.main import main
 from dragoman_addresses import _waiting_pods
 from dragoman_addresses._fixed_commands import explainer, standbys
-from dragoman_addresses.controller.loop import AddressController
 from dragoman_addresses.model import _stalled_updates
 from dragoman_addresses.model._pod import Pod
 from dragoman_addresses.model._reservations import RESERVATIONS
 from dragoman_addresses.model.spec import read_pool
-from dragoman_addresses.settings import ControllerSettings
-from dragoman_hookspecs import Cause, ExplainStatus, ExplainSubject, Problem, RunController
+from dragoman_hookspecs import Cause, ExplainStatus, ExplainSubject, Problem
 from dragoman_kit.timestamps import format_time
 from tests.objects.addresses import address_pool, claim, node_object, with_role
 
@@ -165,9 +162,7 @@ def test_the_controller_writes_an_event_only_on_the_unready_standby_of_an_update
     world.api.create(RESERVATIONS, {"metadata": {"name": "hub"}, "spec": spec | holder})
 
     cluster = Filtered(world.api)
-    controller = AddressController(world.context(""), ControllerSettings())
-    request = RunController(cluster=cluster, stopped=world.stopped)
-    threading.Thread(target=controller.run_controller, args=(request,), daemon=True).start()
+    world.controller(cluster=cluster)
 
     def events():
         return [each for each in world.api.list("/api/v1/namespaces/shop/events") if each["reason"] == "UpdateStalled"]

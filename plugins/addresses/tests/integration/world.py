@@ -35,7 +35,8 @@ class World:
     """Plays the scheduler and the kubelets."""
 
     def __init__(self, api, folder):
-        self.api, self.folder, self.providers, self.stopped = api, folder, [], threading.Event()
+        self.api, self.folder, self.providers = api, folder, []
+        self._controllers = []
         self._problems = {}
         self._numbers = itertools.count()
         for name in "abc":
@@ -59,10 +60,19 @@ class World:
         self.providers.append(provider)
         return provider
 
-    def controller(self, **settings):
+    def controller(self, *, cluster=None, metrics=lambda _: None, **settings):
         controller = AddressController(self.context(""), ControllerSettings(**settings))
-        request = RunController(cluster=self.api, stopped=self.stopped)
-        threading.Thread(target=controller.run_controller, args=(request,), daemon=True).start()
+        request = RunController(cluster=cluster or self.api, stopped=threading.Event(), metrics=metrics)
+        thread = threading.Thread(target=controller.run_controller, args=(request,), daemon=True)
+        thread.start()
+        self._controllers.append((request.stopped, thread))
+
+    def stop_controllers(self):
+        """Wait for them too: one that outlives the API client raises in its thread, which fails the next test."""
+        while self._controllers:
+            stopped, thread = self._controllers.pop()
+            stopped.set()
+            thread.join()
 
     def schedule(self, pod, node, *, claim=None, count=1, owner=OWNER, pool="stable", requested=(), **parameters):
         """Replace the pod, as a forced deletion does, and return the request for each of its devices."""
