@@ -12,6 +12,7 @@ from dragoman_addresses.controller._namespace_pods import PodRecord
 from dragoman_addresses.model import _failover
 from dragoman_addresses.model._reservations import FIXED, Holder, Owner, new_reservation
 from dragoman_addresses.model.spec import StoredPool
+from dragoman_kit.annotations import PoolRecord, with_record
 from dragoman_kit.claims import HolderReport
 from dragoman_kit.nodes import NodeState
 from dragoman_kit.pools.holders import FAILOVER_ANNOTATION
@@ -62,6 +63,8 @@ def standby(uid, pod=READY, created="", answers=None, node="b"):
         (holder(node=DOWN, link=NO_ROLE, pod=None), Cause.NODE_NOT_READY, 0, True),
         (holder(node=DOWN, link=NO_ROLE, pod=ENDING), Cause.NODE_NOT_READY, 0, True),
         (holder(answers=False), Cause.SILENT, 0, True),
+        (holder(answers=False, link=None), Cause.SILENT, 0, True),
+        (holder(answers=False, node=DOWN), Cause.NODE_NOT_READY, 0, True),
         (holder(answers=False, node=NOT_READY), Cause.SILENT, 0, True),
         (holder(answers=False, link=MUTED), Cause.STILL_MUTED, 15, True),
         (holder(answers=False, link=NO_ROLE), None, 3, False),
@@ -122,6 +125,7 @@ def test_readiness_starts_the_wait_again_unless_it_is_a_moment_of_a_crash_loop(h
         (holder(pod=UNREADY), [standby("missed", created="2"), standby("x", created="1")], "x"),
         (holder(pod=UNREADY), [standby("missed")], "missed"),
         (holder(link=MUTED), [standby("missed")], None),
+        (holder(link=MUTED), [standby("named")], "named"),
         (holder(node=DOWN), [standby("x", UNREADY, "2"), standby("y", created="1")], "y"),
         (holder(node=DOWN), [standby("x", UNREADY)], "x"),
         (holder(node=DOWN, answers=True), [standby("x", UNREADY)], None),
@@ -132,7 +136,7 @@ def test_readiness_starts_the_wait_again_unless_it_is_a_moment_of_a_crash_loop(h
     ],
 )
 def test_the_successor_is_the_best_standby_that_can_serve(state, standbys, expected):
-    chosen = rules.choose(standbys, state, named="named", missed={"missed"})
+    chosen = rules.choose(standbys, state, named="named", missed={"missed", "named"})
     assert (chosen and chosen.link.pod_uid) == expected
 
 
@@ -255,6 +259,89 @@ def test_a_standby_that_cannot_serve_is_reported_once_and_named_as_soon_as_it_ca
     assert service.wait(0) == ("a", "b")
 
 
+@pytest.mark.parametrize("has_ended", [False, True])
+def test_a_holder_that_ends_before_its_replacement_is_ready_is_not_reported(has_ended):
+    service = Service()
+    service.ready(b=False)
+    service.pods["a"] = replace(service.pods["a"], is_terminating=True)
+    if has_ended:
+        del service.pods["a"]
+
+    assert (service.wait(100), service.notices) == (("a", ""), [])
+
+
+def test_the_wait_begins_only_when_there_is_a_standby():
+    service = Service()
+    service.role("b", "active")
+    service.ready(a=False)
+    assert (service.wait(60), service.notices) == (("a", ""), [])
+
+    service.role("b", "standby")
+    assert (service.wait(2.9), service.wait(0.2)) == (("a", ""), ("a", "b"))
+
+
+def test_a_successor_whose_link_is_gone_is_withdrawn_without_a_report():
+    service = Service()
+    service.ready(a=False)
+    assert service.wait(3) == ("a", "b")
+
+    service.links.clear()
+    assert (service.wait(0), service.notices) == (("a", ""), [Notice.NAMED])
+
+
+@pytest.mark.parametrize(("ready", "is_confirmed"), [({}, True), ({"a": True}, False), ({"b": False}, False)])
+def test_a_move_is_confirmed_only_if_a_fresh_read_leads_to_it_too(ready, is_confirmed):
+    service = Service()
+    service.ready(a=False)
+    service.wait(0)
+    decision = rules.decide(service.observed, service.memory, 3)
+
+    service.ready(**ready)
+    assert rules.is_confirmed(decision, service.observed, service.memory, 3) is is_confirmed
+
+
+def test_a_holder_that_does_not_name_its_pod_is_known_by_its_link():
+    service = Service()
+    service.reservation = service.reservation.with_holders([Holder(node="a", lease="a", pod="", pod_uid="")])
+    assert [link.pod for link in service.observed.waiting] == ["b"]
+
+    del service.links["a"]
+    assert service.observed.waiting == []
+
+
+@pytest.mark.parametrize("seconds", [0, 3])
+def test_a_released_address_keeps_its_successor_until_it_is_taken(seconds):
+    service = Service(seconds=seconds)
+    service.ready(a=False)
+    service.wait(10)
+
+    service.reservation = service.reservation.with_holders(())
+    assert service.wait(0) == ("", "b")
+    assert _failover.askers(service.reservation) == (("b",) if seconds else ())
+
+
+def test_a_free_address_that_fails_over_keeps_its_mark():
+    service = Service()
+    service.reservation = service.reservation.with_holders(())
+
+    service.wait(0)
+
+    assert _failover.seconds(service.reservation) == 3
+
+
+def test_a_move_counts_with_its_first_cause():
+    service = Service()
+    service.ready(a=False)
+    service.wait(3)
+    service.nodes["a"] = DOWN
+    assert service.wait(0) == ("", "b")
+
+    service.take("b")
+    service.role("b", "active")
+    service.wait(0)
+    assert service.completed == [Cause.UNREADY]
+
+
 def test_a_move_counts_once_the_successor_answers():
     service = Service()
     service.nodes["a"] = DOWN
@@ -281,6 +368,14 @@ def test_a_holder_that_mutes_itself_gets_its_full_time_although_a_successor_is_n
     assert (service.wait(14.9), service.wait(0.2)) == (("a", "b"), ("", "b"))
 
 
+def test_a_holders_time_to_unmute_counts_from_its_muting():
+    service = Service()
+    service.wait(100)
+
+    service.role("a", "unconfirmed")
+    assert (service.wait(14.9), service.wait(0.2)) == (("a", ""), ("", "b"))
+
+
 def test_a_new_holder_gets_its_full_time_and_is_not_named_again_if_it_stays_muted():
     service = Service()
     service.ready(a=False)
@@ -302,6 +397,7 @@ def test_a_successor_that_has_not_taken_over_is_named_again_only_after_a_pause()
     service.hand_over("a", "a")
 
     assert (service.wait(9.9), service.wait(0.2), service.completed) == (("a", ""), ("a", "b"), [])
+    assert Notice.BLOCKED not in service.notices
 
 
 def test_a_restarted_controller_keeps_the_successor_and_reports_an_agent_that_does_not_release():
@@ -310,6 +406,7 @@ def test_a_restarted_controller_keeps_the_successor_and_reports_an_agent_that_do
     service.wait(3)
     service.ready(c=True)
     service.seconds, service.memory, service.notices = 3600, Memory(), []
+    service.now += 100
 
     assert (service.wait(14.9), service.notices) == (("a", "b"), [])
     assert (service.wait(60), service.notices) == (("a", "b"), [Notice.DELAYED])
@@ -368,14 +465,14 @@ def test_silence_does_not_count_while_the_holder_confirms_its_address_nor_just_a
 
 
 def test_an_unready_standby_waits_while_the_holder_of_an_unreachable_node_answers():
-    service = Service()
-    service.report("b", answers=True)
-    service.ready(a=False, b=False)
+    service = Service("bc")
+    service.report("c", answers=True)
+    service.ready(a=False, b=False, c=False)
     service.nodes["a"] = DOWN
     assert service.wait(60) == ("a", "")
 
-    service.report("b", answers=False)
-    assert service.wait(0) == ("", "b")
+    service.report("c", answers=False)
+    assert service.wait(0) == ("", "c")
 
 
 def test_nothing_is_written_while_a_holder_is_being_prepared():
@@ -399,6 +496,24 @@ def test_an_address_whose_item_is_gone_fails_over_while_another_pod_has_it(links
     marked = _failover.recorded(reservation, _failover.Failover(seconds=3))
 
     assert rules.failover_seconds(marked, pool, links) == seconds
+
+
+@pytest.mark.parametrize(
+    ("others", "links", "seconds"),
+    [
+        ([], [LINK], 3),
+        (["192.0.2.54"], [LINK], 0),
+        (["192.0.2.54"], [LINK, replace(MUTED, is_standby=True)], 3),
+    ],
+    ids=["before the first standby", "no pod can stand by", "a standby outlasts the edit"],
+)
+def test_an_address_fails_over_if_its_item_allows_standbys_or_has_one(others, links, seconds):
+    item = {"namespace": "shop", "podLabels": {"app": "dns"}, "addresses": ["192.0.2.53", *others]}
+    body = address_pool("lan", {"cidr": "192.0.2.0/24"}, fixed=[item])
+    pool = StoredPool.of(with_record(body, PoolRecord(failover_seconds=3))).pool
+    reservation = new_reservation("r", "lan", "shop", Owner(kind=FIXED, name="192.0.2.53"), device="")
+
+    assert rules.failover_seconds(reservation, pool, links) == seconds
 
 
 def test_nothing_fails_over_without_a_pool_or_behind_a_virtual_machine():

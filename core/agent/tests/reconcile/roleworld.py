@@ -67,7 +67,7 @@ class Wire(MemoryLinks):
         self.obstacle = ""
         self.probe_seconds, self.announce_seconds = PROBE_SECONDS, 0
         self.probed_at, self.urgencies = [], []
-        self.announced = self.stands_by = None
+        self.announced = self.stands_by = self.last_muted = None
         self.addresses, self.followed = {}, 0
         """The addresses that each call has last got, and the number of links whose carrier is followed."""
         self.has_carrier, self._changes, self._event = True, [], asyncio.Event()
@@ -94,7 +94,7 @@ class Wire(MemoryLinks):
 
     async def mute(self, netns, interface, *, stands_by):
         self._record("mute")
-        self.stands_by = stands_by
+        self.stands_by, self.last_muted = stands_by, interface
         self.muted.add(netns.path)
 
     async def unmute(self, netns, interface):

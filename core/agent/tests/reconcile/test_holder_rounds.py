@@ -223,6 +223,16 @@ def test_time_in_which_nothing_was_asked_is_no_silence():
     assert site.history[0] == [True]
 
 
+def test_a_silence_needs_three_questions_however_long_it_is():
+    site, reports = started(standby(seconds=1)), []
+    site.kill(0)
+    for _ in range(3):
+        site.run(ROUND_SECONDS)
+        reports.append(site.report())
+        site.now += 60
+    assert reports == [True, True, False]
+
+
 def test_an_answer_that_comes_after_its_round_ends_the_silence():
     site = started(standby(seconds=1))
     site.kill(0)
@@ -303,6 +313,15 @@ def test_ipv6_does_not_wait_for_the_budget():
     site.machines = {gateway}
     site.run(4)
     assert (len(site.silent_at), site.arp) == (50, [])
+
+
+def test_ipv4_is_asked_beside_ipv6_on_one_parent():
+    site = Site([standby(0), standby(1, node="other", address="2001:db8::1", gateways=())])
+    site.machines.add(Answer("2001:db8::1", holder_of(1).mac))
+    site.run(2)
+    site.kill(0)
+    site.run(4)
+    assert (site.report(0), site.report(1)) == (False, True)
 
 
 def test_a_holder_announces_every_three_seconds():

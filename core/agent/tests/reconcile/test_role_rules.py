@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from dragoman.reconcile.addresses.roles.rules import RULES, TRANSITIONS, Step, next_step
-from dragoman.reconcile.addresses.roles.state import LinkState, Phase
+from dragoman.reconcile.addresses.roles.state import ANSWER_SECONDS, FIRST_PROBE_DELAY, LinkState, Phase
 from dragoman_hookspecs import AddressRole
 
 ACTIVE, STANDBY = AddressRole.ACTIVE, AddressRole.STANDBY
@@ -44,6 +44,8 @@ CASES = {
     "a holder that is displaced": (holder(STANDBY), Step.MUTE),
     "a holder that hands over": (holder(STANDBY, is_handing_over=True), Step.RESET),
     "a handover without carrier": (holder(STANDBY, is_handing_over=True, has_carrier=False), Step.MUTE),
+    "a handover after a loss of carrier": (holder(STANDBY, is_handing_over=True, has_lost_carrier=True), Step.MUTE),
+    "a handover before an inspection": (holder(STANDBY, Phase.UNKNOWN, is_handing_over=True), Step.MUTE),
     "a handover of an unconfirmed link": (muted(UNCONFIRMED, STANDBY, is_handing_over=True), Step.MUTE),
     "a holder without carrier": (holder(has_carrier=False), Step.MUTE),
     "a holder whose carrier was gone": (holder(has_lost_carrier=True), Step.MUTE),
@@ -57,6 +59,8 @@ CASES = {
     "a displaced holder in no pod": (outside(ACTIVE, STANDBY), Step.STORE_MUTED),
     "a successor in no pod": (outside(STANDBY, ACTIVE), None),
     "a link that gets a role": (link(None, Phase.OPEN, ACTIVE), Step.STORE_ACTIVE),
+    "a link without a role or an answer": (link(None, Phase.OPEN, None), None),
+    "a link without a role or carrier": (link(None, Phase.OPEN, None, **DEAD), None),
     "a displaced link without a role": (link(None, Phase.OPEN, STANDBY), Step.MUTE),
     "a standby": (muted(STANDBY, STANDBY), None),
     "a standby without an answer": (muted(STANDBY, None, silent_at=NOW), None),
@@ -97,6 +101,68 @@ def test_each_rule_decides_a_case():
 
 def test_a_holder_that_cannot_be_muted_still_reports_its_carrier():
     assert next_step(holder(has_carrier=False), unavailable={Step.MUTE}) is Step.STORE_CARRIER
+
+
+@pytest.mark.parametrize(
+    ("state", "unavailable"),
+    [
+        (holder(None, Phase.UNKNOWN, is_answer_outdated=True), Step.INSPECT),
+        (link(STANDBY, Phase.UNKNOWN, None), Step.MUTE),
+        (holder(phase=Phase.MUTED, muted_for=UNCONFIRMED, is_answer_outdated=True), Step.STORE_MUTED),
+        (link(None, Phase.OPEN, ACTIVE, is_answer_outdated=True), Step.ASK),
+        (holder(ACTIVE, Phase.ANNOUNCED, is_answer_outdated=True), Step.ASK),
+        (holder(PERMANENT, is_answer_outdated=True), Step.ASK),
+    ],
+)
+def test_a_link_waits_for_a_step_that_has_failed(state, unavailable):
+    assert (next_step(state), next_step(state, {unavailable})) == (unavailable, None)
+
+
+@pytest.mark.parametrize(
+    ("before", "has_carrier", "was_down", "is_news"),
+    [
+        (None, True, False, True),
+        (True, True, False, False),
+        (True, True, True, True),
+        (True, False, True, True),
+        (False, False, True, False),
+        (False, True, True, True),
+    ],
+)
+def test_only_a_change_or_an_interruption_of_the_carrier_is_news(before, has_carrier, was_down, is_news):
+    state = holder(has_carrier=before)
+    assert state.record_carrier(has_carrier=has_carrier, was_down=was_down) is is_news
+    assert state.works is (has_carrier and not was_down)
+
+
+def test_only_a_muted_link_with_a_new_report_loses_its_answer():
+    unchanged, changed = muted(UNCONFIRMED, ACTIVE), replace(muted(UNCONFIRMED, ACTIVE), shown=None)
+    answering = replace(holder(), shown=None)
+    for state in (unchanged, changed, answering):
+        state.begin_asking()
+    assert (unchanged.answer, changed.answer, answering.answer) == (ACTIVE, None, ACTIVE)
+
+
+def test_an_unconfirmed_link_gives_its_provider_a_moment_before_it_probes():
+    state = replace(muted(UNCONFIRMED, None), shown=None)
+    state.begin_asking()
+    assert (next_step(state), next_step(replace(state, now=NOW + ANSWER_SECONDS))) == (None, Step.PROBE)
+
+
+@pytest.mark.parametrize(
+    ("before", "answer", "delay", "step"),
+    [(None, ACTIVE, 0.0, Step.PROBE), (None, ACTIVE, FIRST_PROBE_DELAY, None), (ACTIVE, None, 0.0, None)],
+)
+def test_a_confirmation_ends_the_wait_for_a_probe_unless_one_was_answered(before, answer, delay, step):
+    state = muted(STANDBY if answer else UNCONFIRMED, before, probe_delay=delay, probe_at=NOW + 0.1)
+    state.record_answer(answer)
+    assert next_step(state) is step
+
+
+def test_the_provider_is_asked_again_after_a_probe_whose_result_counts_once():
+    state = muted(STANDBY, ACTIVE, is_probing=True)
+    assert (state.record_probe(is_answered=False), state.record_probe(is_answered=False)) == (True, False)
+    assert next_step(state) is Step.ASK
 
 
 def states():

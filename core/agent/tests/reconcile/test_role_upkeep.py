@@ -71,6 +71,31 @@ async def test_each_step_covers_both_families(world):
     assert world.wire.addresses == dict.fromkeys(("probe", "announce", "reset"), addresses)
 
 
+async def test_a_link_is_muted_by_its_name_in_the_pod(world):
+    await world.start_pod(ACTIVE, podIfName="lan0")
+    world.provider.set(STANDBY)
+    await world.run()
+    assert world.wire.last_muted == "lan0"
+
+
+async def test_rules_are_checked_again_after_a_time_without_any_role(world):
+    await world.start_pod(ACTIVE)
+    for answer in (PERMANENT, STANDBY):
+        world.provider.set(answer)
+        await world.run(2 * INTERVAL)
+    world.wire.muted.clear()
+    assert await world.run(INTERVAL) == ["mute"]
+
+
+async def test_a_muted_link_without_a_role_is_found_after_a_restart_beside_one_with_a_role(world):
+    await world.start_pod(ACTIVE)
+    await world.start_pod(None)
+    world.wire.muted.add(world.pods[1][1].netns_path)
+    await world.restart()
+    await world.run(2)
+    assert not world.wire.muted
+
+
 async def test_a_link_that_cannot_be_muted_gets_no_role(world):
     await world.start_pod(ACTIVE)
     world.provider.set(PERMANENT)

@@ -153,6 +153,21 @@ async def test_a_pod_waits_for_a_fixed_or_requested_address_and_remembers_the_co
     assert (pool.attached, pool.attempts, pool.world.row.conflicts) == (None, [], {"192.0.2.50": OTHER_MAC})
 
 
+@pytest.mark.parametrize(
+    ("state", "advice"),
+    [
+        ({"reservation": "hub", "fixedAddresses": ["192.0.2.50"]}, "change its fixed address in pool lan"),
+        ({"reservation": "db-0"}, "exclude it from pool lan and recreate the pod"),
+    ],
+    ids=["fixed", "stable"],
+)
+async def test_a_waiting_pod_is_told_the_edit_that_gives_it_another_address(pool, state, advice):
+    pool.taken, pool.is_fixed = {50}, True
+    pool.world.provider.assigned = replace(pool.world.provider.assigned, state=state)
+    await pool.start_pod()
+    assert any(advice in event.message for event in pool.world.node.events.events)
+
+
 async def prepare(pool, name="first", device="dummy0", **parameters):
     """Prepare a claim, and return its sandbox, which does not run yet."""
     node = pool.world.node

@@ -5,7 +5,7 @@ from collections import defaultdict
 
 import pytest
 
-from dragoman_kit.pod._arp_schedule import Packet, Priority, Schedule
+from dragoman_kit.pod._arp_schedule import WINDOW_SECONDS, Packet, Priority, Schedule
 
 STEP = 0.025
 """Seconds between two packets of a probe."""
@@ -151,6 +151,50 @@ def test_a_packet_counts_until_a_second_after_it_has_really_left():
     schedule.add(late, 60)
     assert not late.is_admitted
     assert not schedule.is_idle(60)
+
+
+def offer(schedule, priority, count, now=0):
+    """Add one packet for each of several links, and return those that leave at once."""
+    packets = [Packet(f"{priority.name}-{link}", priority, now) for link in range(count)]
+    for packet in packets:
+        schedule.add(packet, now)
+        if packet.is_admitted:
+            packet.sent_at = now
+    return [packet for packet in packets if packet.is_admitted]
+
+
+@pytest.mark.parametrize(("others", "room"), [(0, 14), (20, 8), (28, 0)])
+def test_periodic_packets_stay_within_their_own_limit_and_the_parents(others, room):
+    schedule = Schedule()
+    offer(schedule, Priority.RUNNING, others)
+    assert (schedule.periodic_room(0), len(offer(schedule, Priority.PERIODIC, 20))) == (room, room)
+
+
+@pytest.mark.parametrize(("periodic", "others"), [(0, 24), (12, 14), (14, 14)])
+def test_other_packets_leave_only_the_room_that_periodic_ones_can_use(periodic, others):
+    schedule = Schedule()
+    schedule.periodic_room(0)
+    offer(schedule, Priority.PERIODIC, periodic)
+    assert len(offer(schedule, Priority.RUNNING, 30)) == others
+
+
+def test_a_waiting_packet_is_admitted_when_the_oldest_expires_or_one_is_withdrawn():
+    schedule = Schedule()
+    offer(schedule, Priority.RUNNING, 1)
+    later = offer(schedule, Priority.ATTACH, 29, now=0.5)
+    assert (schedule.next_expiry(), schedule.admit(1)) == (WINDOW_SECONDS, False)
+
+    schedule.remove(later[0])
+    assert (schedule.admit(1), schedule.admit(1), schedule.admit(WINDOW_SECONDS)) == (True, False, True)
+
+
+def test_a_schedule_is_kept_while_a_packet_counts_or_periodic_ones_need_room():
+    schedule = Schedule()
+    offer(schedule, Priority.RUNNING, 1)
+    assert (schedule.is_idle(1), schedule.is_idle(2)) == (False, True)
+
+    schedule.periodic_room(2)
+    assert (schedule.is_idle(6), schedule.is_idle(7)) == (False, True)
 
 
 @pytest.mark.parametrize("seed", range(8))

@@ -44,6 +44,7 @@ TO_GIVE_WAY = _failover.with_successor(HELD, "other-uid")
 RELEASED = TO_HAND_OVER.with_holders(())
 OF_ANOTHER = MARKED.with_holders([replace(OWN, lease="other")])
 OF_ANOTHER_NODE = MARKED.with_holders([replace(OWN, node="b", label="label-b")])
+MIGRATING = MARKED.with_holders([OWN, replace(OWN, node="b", label="label-b")])
 DELETED = Reservation(FREE.body | {"metadata": FREE.body["metadata"] | {"deletionTimestamp": "now"}})
 
 PLAIN = Lease(id="own", assigned=ASSIGNED)
@@ -114,6 +115,7 @@ ROWS = {
     "a standby takes it": (FREE, link(STANDBY), {"item_fails_over": True}, None, Write.TAKE, ACTIVE),
     "a standby takes it for good": (FREE, link(STANDBY), {}, None, Write.TAKE, PERMANENT),
     "a successor of one move": (_failover.released(HELD, "pod-uid"), link(STANDBY), {}, None, Write.TAKE, PERMANENT),
+    "its addresses are reserved still": (FREE, link(STANDBY), {"has_item": False}, None, Write.TAKE, PERMANENT),
     "a standby has no carrier": (FREE, link(STANDBY, works=False), {}, STANDBY, None, None),
     "a standby's pod has ended": (FREE, link(STANDBY), {"own_pod": None}, STANDBY, None, None),
     "a standby's pod was replaced": (FREE, link(STANDBY), {"own_pod": replace(READY, uid="new")}, STANDBY, None, None),
@@ -121,6 +123,7 @@ ROWS = {
     "it is being deleted": (DELETED, link(STANDBY), {}, None, None, None),
     "no role, and nothing to do": (HELD, PLAIN, {}, None, None, None),
     "no role, and other addresses": (HELD.with_addresses(()), PLAIN, {}, None, Write.ADDRESSES, None),
+    "two holders keep their addresses": (MIGRATING.with_addresses(()), link(ACTIVE), {}, ACTIVE, None, None),
     "no role, and no holder": (FREE, PLAIN, {}, None, Write.HOLD_AGAIN, None),
     "no role, and no reservation": (None, PLAIN, {}, None, Write.HOLD_AGAIN, None),
     "a standby is not reported yet": (
@@ -166,6 +169,8 @@ def test_a_link_that_cannot_have_its_reservation_is_reported_and_looked_at_again
         (TO_GIVE_WAY, PLAIN, True),
         (TO_GIVE_WAY, with_state(ASSIGNED.state | {NO_ROLE_KEY: True}), False),
         (MARKED.with_holders([replace(OWN, instance="guest")]), PLAIN, False),
+        (MARKED, with_state({STATE_KEY: "r"}), False),
+        (MIGRATING, PLAIN, False),
         (OF_ANOTHER, PLAIN, False),
     ],
 )
@@ -231,6 +236,11 @@ def test_a_standby_is_silent_only_once_the_agent_has_seen_that_its_answer_is_wit
     assert reported(displaced, report(STANDBY)).is_silent
 
 
+def test_only_a_standby_that_may_not_unmute_is_silent():
+    leases = link(STANDBY), link(STANDBY, ACTIVE), link(UNCONFIRMED), link(ACTIVE)
+    assert [lease.is_silent for lease in leases] == [True, False, False, False]
+
+
 def test_a_takeover_stores_the_pod_and_its_mac_and_ends_the_move():
     taken = changed(_failover.released(OF_ANOTHER, "pod-uid"), link(STANDBY), Write.TAKE, Facts())
     assert (taken.holders, taken.mac, annotation(taken.body, TAKEN_OVER_BY)) == ((OWN,), MAC, "own")
@@ -246,3 +256,14 @@ def test_a_release_keeps_the_successor_and_leaves_no_pod_the_links_mac():
 def test_a_holder_that_holds_again_is_not_marked_as_having_taken_over():
     held = changed(FREE, link(ACTIVE), Write.HOLD_AGAIN, Facts())
     assert (held.holders, annotation(held.body, TAKEN_OVER_BY)) == ((OWN,), "")
+
+
+def test_a_link_without_a_mac_of_its_own_leaves_the_reservations():
+    lease = replace(link(STANDBY), assigned=replace(ASSIGNED, mac=None))
+    assert changed(FREE.with_mac(MAC), lease, Write.TAKE, Facts()).mac == MAC
+
+
+def test_a_lease_that_was_never_reported_restores_its_reservation_and_then_the_addresses():
+    held = changed(None, PLAIN, Write.HOLD_AGAIN, Facts())
+    assert (held.owner, held.holders) == (FREE.owner, (replace(OWN, pod="", pod_uid=""),))
+    assert changed(held, PLAIN, Write.ADDRESSES, Facts()).addresses == FREE.addresses
