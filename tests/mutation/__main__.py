@@ -40,8 +40,12 @@ def stage(area: Area, folder: Path) -> None:
         "only_mutate": [f"src/{pattern}" for pattern in area.sources],
         "also_copy": copied,
         "pytest_add_cli_args_test_selection": area.tests,
-        # This plugin collects garbage five times after each mutant, which takes longer than most tests.
-        "pytest_add_cli_args": ["-p", "no:unraisableexception"],
+        "pytest_add_cli_args": [
+            # This plugin collects garbage five times after each mutant, which takes longer than most tests.
+            "-pno:unraisableexception",
+            # mutmut runs pytest several times in one process, so plugins are already imported.
+            "-Wignore::pytest.PytestAssertRewriteWarning",
+        ],
         "disable_mutation_types": SKIPPED_MUTATIONS,
         "use_git_change_detection": False,
     }

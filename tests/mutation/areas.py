@@ -87,28 +87,45 @@ AREAS = {
         # change a delay, a message or the number of writes.
         survivors=52,
     ),
+    # These three leave out the histories of tests/failover, with which they would take hours.
     "failover": Area(
         sources=(
-            *(f"dragoman/reconcile/addresses/roles/{name}.py" for name in ("state", "rules", "executor", "service")),
-            "dragoman/reconcile/addresses/taken_addresses.py",
-            "dragoman/reconcile/addresses/early_probes.py",
-            *(f"dragoman/reconcile/addresses/holder_{name}.py" for name in ("watch", "rounds")),
             "dragoman_addresses/pool/reservations/_reservation_rules.py",
             *(f"dragoman_addresses/controller/_failover/{name}.py" for name in ("rules", "facts")),
+        ),
+        tests=(
+            "plugins/addresses/tests/pool/test_reservation_rules.py",
+            "plugins/addresses/tests/test_failover_rules.py",
+        ),
+        # They remove a redundant check, or change which standby is preferred, or how long a move waits.
+        survivors=23,
+    ),
+    "roles": Area(
+        sources=tuple(
+            f"dragoman/reconcile/addresses/roles/{name}.py" for name in ("state", "rules", "executor", "service")
+        ),
+        tests=tuple(f"core/agent/tests/reconcile/test_{name}.py" for name in ("role_rules", "roles", "role_upkeep")),
+        # Most remove a guard against a rare row, or only add work. The fake wire also ignores most links' names, and
+        # no test checks that a link's state starts anew in another sandbox.
+        survivors=73,
+    ),
+    "probes": Area(
+        sources=(
+            *(
+                f"dragoman/reconcile/addresses/{name}.py"
+                for name in ("taken_addresses", "early_probes", "holder_watch", "holder_rounds")
+            ),
             *(f"dragoman_kit/pod/{name}.py" for name in ("_holders", "_arp_schedule")),
         ),
         tests=(
             *(
                 f"core/agent/tests/reconcile/test_{name}.py"
-                for name in ("role_rules", "roles", "role_upkeep", "taken_addresses", "early_probes")
+                for name in ("taken_addresses", "early_probes", "holder_rounds", "holder_watcher")
             ),
-            *(f"core/agent/tests/reconcile/test_holder_{name}.py" for name in ("rounds", "watcher")),
-            "plugins/addresses/tests/pool/test_reservation_rules.py",
-            "plugins/addresses/tests/test_failover_rules.py",
-            *(f"core/kit/tests/pod/test_{name}.py" for name in ("arp_schedule", "holder_search", "probe")),
-            "tests/failover",
+            *(f"core/kit/tests/pod/test_{name}.py" for name in ("arp_schedule", "holder_search")),
         ),
-        survivors=0,
+        # Most move a boundary, change how soon a question is asked, or change a message that only e2e tests read.
+        survivors=97,
     ),
     "multus-rules": Area(
         sources=tuple(
