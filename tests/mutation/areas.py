@@ -97,7 +97,7 @@ AREAS = {
             "plugins/addresses/tests/pool/test_reservation_rules.py",
             "plugins/addresses/tests/test_failover_rules.py",
         ),
-        # They remove a redundant check, or change which standby is preferred, or how long a move waits.
+        # Most remove a redundant check, or change which standby is preferred, or how long a move waits.
         survivors=23,
     ),
     "roles": Area(
@@ -106,7 +106,7 @@ AREAS = {
         ),
         tests=tuple(f"core/agent/tests/reconcile/test_{name}.py" for name in ("role_rules", "roles", "role_upkeep")),
         # Most remove a guard against a rare row, or only add work. The fake wire also ignores most links' names, and
-        # no test checks that a link's state starts anew in another sandbox.
+        # these tests do not check that a link's state is reset in another sandbox.
         survivors=73,
     ),
     "probes": Area(
@@ -124,7 +124,7 @@ AREAS = {
             ),
             *(f"core/kit/tests/pod/test_{name}.py" for name in ("arp_schedule", "holder_search")),
         ),
-        # Most move a boundary, change how soon a question is asked, or change a message that only e2e tests read.
+        # Most move a boundary, change how soon a question is asked, or change a message.
         survivors=97,
     ),
     "multus-rules": Area(

@@ -280,7 +280,7 @@ def test_the_wait_begins_only_when_there_is_a_standby():
     assert (service.wait(2.9), service.wait(0.2)) == (("a", ""), ("a", "b"))
 
 
-def test_a_successor_whose_link_is_gone_is_withdrawn_without_a_report():
+def test_a_successor_is_withdrawn_without_a_report_when_all_links_are_gone():
     service = Service()
     service.ready(a=False)
     assert service.wait(3) == ("a", "b")
@@ -406,7 +406,7 @@ def test_a_restarted_controller_keeps_the_successor_and_reports_an_agent_that_do
     service.wait(3)
     service.ready(c=True)
     service.seconds, service.memory, service.notices = 3600, Memory(), []
-    service.now += 100
+    service.now += 100  # so that a delay counted from time 0 would already be over
 
     assert (service.wait(14.9), service.notices) == (("a", "b"), [])
     assert (service.wait(60), service.notices) == (("a", "b"), [Notice.DELAYED])

@@ -150,16 +150,20 @@ def test_an_unconfirmed_link_gives_its_provider_a_moment_before_it_probes():
 
 
 @pytest.mark.parametrize(
-    ("before", "answer", "delay", "step"),
-    [(None, ACTIVE, 0.0, Step.PROBE), (None, ACTIVE, FIRST_PROBE_DELAY, None), (ACTIVE, None, 0.0, None)],
+    ("role", "before", "answer", "delay", "step"),
+    [
+        (STANDBY, None, ACTIVE, 0.0, Step.PROBE),
+        (STANDBY, None, ACTIVE, FIRST_PROBE_DELAY, None),
+        (UNCONFIRMED, ACTIVE, None, 0.0, None),
+    ],
 )
-def test_a_confirmation_ends_the_wait_for_a_probe_unless_one_was_answered(before, answer, delay, step):
-    state = muted(STANDBY if answer else UNCONFIRMED, before, probe_delay=delay, probe_at=NOW + 0.1)
+def test_a_confirmation_ends_the_wait_for_a_probe_unless_one_was_answered(role, before, answer, delay, step):
+    state = muted(role, before, probe_delay=delay, probe_at=NOW + 0.1)
     state.record_answer(answer)
     assert next_step(state) is step
 
 
-def test_the_provider_is_asked_again_after_a_probe_whose_result_counts_once():
+def test_a_probe_counts_once_and_is_followed_by_a_call_of_the_provider():
     state = muted(STANDBY, ACTIVE, is_probing=True)
     assert (state.record_probe(is_answered=False), state.record_probe(is_answered=False)) == (True, False)
     assert next_step(state) is Step.ASK

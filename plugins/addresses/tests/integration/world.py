@@ -68,7 +68,8 @@ class World:
         self._controllers.append((request.stopped, thread))
 
     def stop_controllers(self):
-        """Wait for them too: one that outlives the API client raises in its thread, which fails the next test."""
+        """Stop all controllers, and wait for their threads."""
+        # A controller that outlives the API client raises in its thread, which fails the next test.
         while self._controllers:
             stopped, thread = self._controllers.pop()
             stopped.set()

@@ -115,7 +115,7 @@ ROWS = {
     "a standby takes it": (FREE, link(STANDBY), {"item_fails_over": True}, None, Write.TAKE, ACTIVE),
     "a standby takes it for good": (FREE, link(STANDBY), {}, None, Write.TAKE, PERMANENT),
     "a successor of one move": (_failover.released(HELD, "pod-uid"), link(STANDBY), {}, None, Write.TAKE, PERMANENT),
-    "its addresses are reserved still": (FREE, link(STANDBY), {"has_item": False}, None, Write.TAKE, PERMANENT),
+    "reserved, but without an item": (FREE, link(STANDBY), {"has_item": False}, None, Write.TAKE, PERMANENT),
     "a standby has no carrier": (FREE, link(STANDBY, works=False), {}, STANDBY, None, None),
     "a standby's pod has ended": (FREE, link(STANDBY), {"own_pod": None}, STANDBY, None, None),
     "a standby's pod was replaced": (FREE, link(STANDBY), {"own_pod": replace(READY, uid="new")}, STANDBY, None, None),
@@ -258,7 +258,7 @@ def test_a_holder_that_holds_again_is_not_marked_as_having_taken_over():
     assert (held.holders, annotation(held.body, TAKEN_OVER_BY)) == ((OWN,), "")
 
 
-def test_a_link_without_a_mac_of_its_own_leaves_the_reservations():
+def test_a_link_without_a_mac_of_its_own_does_not_change_the_reserved_mac():
     lease = replace(link(STANDBY), assigned=replace(ASSIGNED, mac=None))
     assert changed(FREE.with_mac(MAC), lease, Write.TAKE, Facts()).mac == MAC
 
